@@ -2,10 +2,10 @@ package io.systole.simulator;
 
 import io.systole.cib.Cib;
 import io.systole.model.InstanceName;
-import java.util.List;
 import io.systole.model.NodeName;
-import io.systole.transition.Step;
 import io.systole.model.Task;
+import io.systole.transition.Step;
+import java.util.List;
 
 /// What the simulated run of one transition has done.
 ///
@@ -20,13 +20,19 @@ public record Execution(Cib after, List<Step> done, List<Step> failed, List<Node
         String name = InstanceName.base(resource);
         return done.stream()
                 .filter(it -> !it.operation().equals(Task.MONITOR))
-                .filter(it -> it.resource().filter(own -> InstanceName.base(own.id()).equals(name)).isPresent())
+                .filter(it ->
+                        it.resource()
+                                .filter(own -> InstanceName.base(own.id()).equals(name))
+                                .isPresent())
                 .flatMap(it -> it.target().stream())
                 .anyMatch(it -> nodes.contains(new NodeName(it.name())));
     }
 
     /// Returns the VMs whose migration has failed.
     public List<String> failedMigrations() {
-        return failed.stream().flatMap(it -> it.resource().stream()).map(Step.ResourceName::id).toList();
+        return failed.stream()
+                .flatMap(it -> it.resource().stream())
+                .map(Step.ResourceName::id)
+                .toList();
     }
 }

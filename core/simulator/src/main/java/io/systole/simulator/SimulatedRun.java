@@ -1,10 +1,8 @@
 package io.systole.simulator;
 
 import io.systole.cib.Cib;
-import io.systole.model.NodeName;
-import java.util.function.Predicate;
-
 import io.systole.model.Behavior;
+import io.systole.model.NodeName;
 import io.systole.model.OperationKey;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -20,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Simulates the execution of a transition graph. Every step succeeds at once unless it is requested to fail, and its result is
 /// written to the simulated CIB. The log lines are worded as `crm_simulate` words them.
@@ -56,12 +55,16 @@ final class SimulatedRun {
         var run = TransitionRun.of(graph);
         for (var next = next(run); next.isPresent(); next = next(run)) {
             Step step = next.get();
-            if (step.isFencing() && !step.isUnfencing() && step.kind() == Step.Kind.CLUSTER && !canBeFenced.test(new NodeName(nodeOf(step)))) {
+            if (step.isFencing()
+                    && !step.isUnfencing()
+                    && step.kind() == Step.Kind.CLUSTER
+                    && !canBeFenced.test(new NodeName(nodeOf(step)))) {
                 unfenced.add(new NodeName(nodeOf(step)));
                 continue;
             }
             boolean succeeded = perform(step);
-            if (step.kind() != Step.Kind.PSEUDO && !step.operation().equals(Task.NOTIFY)) (succeeded ? done : failed).add(step);
+            if (step.kind() != Step.Kind.PSEUDO && !step.operation().equals(Task.NOTIFY))
+                (succeeded ? done : failed).add(step);
             migrations.ended(step, succeeded);
             if (succeeded) run.confirm(step.id());
             else run.fail(step.id());

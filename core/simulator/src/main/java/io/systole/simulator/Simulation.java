@@ -1,11 +1,9 @@
 package io.systole.simulator;
 
-import io.systole.model.NodeName;
-import java.util.function.Predicate;
-import io.systole.model.Task;
-
 import io.systole.cib.Cib;
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.placement.observe.Observation;
@@ -15,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Simulates the cluster on a copy of a CIB, like `crm_simulate`: reads the status, applies the modifications, schedules,
@@ -47,12 +46,19 @@ public final class Simulation {
     /// Carries the plan out.
     ///
     /// @param failsToMigrate tests the id of a VM
-    public static Execution execute(Schedule schedule, Predicate<String> failsToMigrate, Predicate<NodeName> canBeFenced) {
+    public static Execution execute(
+            Schedule schedule, Predicate<String> failsToMigrate, Predicate<NodeName> canBeFenced) {
         var input = schedule.input();
         List<String> failures =
                 schedule.graph().steps().stream()
-                        .filter(it -> it.operation().equals(Task.MIGRATE_TO) && failsToMigrate.test(it.resource().orElseThrow().id()))
-                        .map(it -> "%s_migrate_to_0@%s=1".formatted(it.resource().orElseThrow().id(), it.target().orElseThrow().name()))
+                        .filter(it ->
+                                it.operation().equals(Task.MIGRATE_TO)
+                                        && failsToMigrate.test(it.resource().orElseThrow().id()))
+                        .map(it ->
+                                "%s_migrate_to_0@%s=1"
+                                        .formatted(
+                                                it.resource().orElseThrow().id(),
+                                                it.target().orElseThrow().name()))
                         .toList();
         var document = new SimulatedCib(input.cib().root());
         var run = new SimulatedRun(schedule, document, input.now(), failures);

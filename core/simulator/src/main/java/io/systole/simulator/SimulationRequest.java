@@ -1,11 +1,10 @@
 package io.systole.simulator;
 
-import java.util.stream.Stream;
-
 import io.systole.cib.Cib;
 import io.systole.model.Policy;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The input of a [Simulation]: a CIB, the changes and failures to inject, and how far to simulate.
 ///
@@ -52,7 +51,14 @@ public record SimulationRequest(
     }
 
     public SimulationRequest adding(List<Modification> more) {
-        return new SimulationRequest(cib, depth, time, Stream.concat(modifications.stream(), more.stream()).toList(), failures, policy, present);
+        return new SimulationRequest(
+                cib,
+                depth,
+                time,
+                Stream.concat(modifications.stream(), more.stream()).toList(),
+                failures,
+                policy,
+                present);
     }
 
     public Instant instant() {

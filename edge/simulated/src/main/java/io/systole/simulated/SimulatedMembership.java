@@ -1,11 +1,10 @@
 package io.systole.simulated;
 
-import io.systole.control.cluster.view.FenceDevices;
-
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.quorum.Votes;
 import io.systole.control.cluster.report.FenceAction;
 import io.systole.control.cluster.report.PastFencing;
+import io.systole.control.cluster.view.FenceDevices;
 import io.systole.model.NodeName;
 import io.systole.simulator.NodeStateEditor;
 import java.time.Duration;
@@ -287,7 +286,9 @@ public final class SimulatedMembership {
         time.after(
                 FENCING,
                 () -> {
-                    boolean succeeds = !FenceDevices.reaching(cluster.document(), target).isEmpty() && !isFencingBroken;
+                    boolean succeeds =
+                            !FenceDevices.reaching(cluster.document(), target).isEmpty()
+                                    && !isFencingBroken;
                     fencings.add(
                             new PastFencing(
                                     target,

@@ -62,7 +62,15 @@ public final class WarmTiming {
                 var cib = CibReader.fromTree(banned(original.root(), vm));
                 yield () -> {
                     var plan = run.schedule(cib);
-                    return Advisor.of(Snapshot.ofSaved(cib, plan.input().now(), plan.input().policy()).forecast(plan)).why(vm).size() + plan.explanation().choices(vm).size();
+                    return Advisor.of(
+                                            Snapshot.ofSaved(
+                                                            cib,
+                                                            plan.input().now(),
+                                                            plan.input().policy())
+                                                    .forecast(plan))
+                                    .why(vm)
+                                    .size()
+                            + plan.explanation().choices(vm).size();
                 };
             }
             case "balance" -> {

@@ -106,6 +106,8 @@ class AdviceJudgeTest {
         var start = Scheduler.schedule(Documents.read(CIB).orElseThrow(), NOW, Policy.PACEMAKER);
         var goal = new Goal.Runs("mail", 1);
         return new AdviceJudge(Transitions.from(start).getLast())
-                .judge(new AdviceJudge.Advice(command, text, it -> goal.isMet(Transitions.forecast(it))));
+                .judge(
+                        new AdviceJudge.Advice(
+                                command, text, it -> goal.isMet(Transitions.forecast(it))));
     }
 }

@@ -113,12 +113,25 @@ public record AdvisedShell(Element cib, Policy policy) {
         String[] pair = words.getLast().split("=", 2);
         return switch (words.get(1) + " " + words.get(2)) {
             case "resource meta" -> meta(words.get(3), pair[0], pair[1]);
-            case "resource defaults" -> set(it -> it.is("rsc_defaults"), "meta_attributes", pair[0], pair[1]);
+            case "resource defaults" ->
+                    set(it -> it.is("rsc_defaults"), "meta_attributes", pair[0], pair[1]);
             case "node utilization" -> set(node(words.get(3)), "utilization", pair[0], pair[1]);
-            case "property set" -> set(it -> it.is("crm_config"), "cluster_property_set", pair[0], pair[1]);
+            case "property set" ->
+                    set(it -> it.is("crm_config"), "cluster_property_set", pair[0], pair[1]);
             case "constraint delete" -> without(it -> it.id().equals(words.get(3)));
             case "constraint location" ->
-                    constraints(all -> all.adding(Element.of("rsc_location", "id", "advised-" + pair[0], "rsc", words.get(3), "node", pair[0], "score", pair[1])));
+                    constraints(all ->
+                            all.adding(
+                                    Element.of(
+                                            "rsc_location",
+                                            "id",
+                                            "advised-" + pair[0],
+                                            "rsc",
+                                            words.get(3),
+                                            "node",
+                                            pair[0],
+                                            "score",
+                                            pair[1])));
             default -> null;
         };
     }

@@ -87,9 +87,12 @@ final class AnswerJudge {
             for (String sentence : why.because())
                 if (INTERNAL.matcher(sentence).find()) fault(about + " tells: " + sentence);
             // Instances of one clone have the same advice.
-            if (!withAdvice || !asked.add(Advisor.of(Transitions.forecast(schedule)).goal(why))) continue;
+            if (!withAdvice || !asked.add(Advisor.of(Transitions.forecast(schedule)).goal(why)))
+                continue;
             // As `why` does, each answer has an advisor of its own.
-            for (Fix fix : Advisor.of(Transitions.forecast(schedule)).advised(why).fix().stream().toList()) {
+            for (Fix fix :
+                    Advisor.of(Transitions.forecast(schedule)).advised(why).fix().stream()
+                            .toList()) {
                 fixes++;
                 judge(
                         about,

@@ -1,11 +1,11 @@
 package io.systole.random;
 
-import java.util.ArrayList;
-import io.systole.simulator.forecast.Forecast;
-import java.util.List;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.scheduler.Schedule;
 import io.systole.simulator.Simulation;
-import io.systole.control.cluster.view.Snapshot;
+import io.systole.simulator.forecast.Forecast;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Carries out plans until one has nothing to do. The judges use it in place of the product's forecast, which they judge.
 public final class Transitions {

@@ -1,12 +1,11 @@
 package io.systole.scenarios;
 
-import io.systole.control.cluster.view.Snapshot;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.text.format.Display;
 import io.systole.control.text.format.ImpactText;
 import io.systole.model.Policy;
@@ -95,10 +94,15 @@ class ContinuityPageTest {
         var schedule = report.schedule().orElseThrow();
         var text = new StringBuilder();
         if (policy == Policy.CONTINUITY) {
-            var display = new Display(Display.DEFAULT_WIDTH, Tool.PCS, true, false, Optional.empty());
-            var forecast = Snapshot.ofSaved(report.input(), schedule.input().now(), policy).forecast(schedule, report::before);
+            var display =
+                    new Display(Display.DEFAULT_WIDTH, Tool.PCS, true, false, Optional.empty());
+            var forecast =
+                    Snapshot.ofSaved(report.input(), schedule.input().now(), policy)
+                            .forecast(schedule, report::before);
             text.append(ImpactText.render(forecast.impact(), display));
-            text.append(ImpactText.fixes(AdvisedImpact.of(forecast.impact(), Advisor.of(forecast)), display));
+            text.append(
+                    ImpactText.fixes(
+                            AdvisedImpact.of(forecast.impact(), Advisor.of(forecast)), display));
         }
         var changes = schedule.explanation().summary().lines();
         for (String change : changes) text.append("* ").append(change).append('\n');

@@ -1,12 +1,5 @@
 package io.systole.cli.fence;
 
-import io.systole.control.guest.migration.AbortForecast;
-
-import io.systole.simulator.forecast.Forecast;
-import io.systole.control.text.format.ForecastText;
-import io.systole.control.cluster.view.Snapshot;
-import java.util.stream.Stream;
-
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
@@ -16,14 +9,19 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.cluster.report.FenceAction;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.guest.migration.AbortForecast;
 import io.systole.control.request.plan.WhatIf;
+import io.systole.control.text.format.ForecastText;
 import io.systole.control.text.format.ImpactText;
 import io.systole.control.text.preview.PlanReport;
 import io.systole.model.NodeName;
 import io.systole.scheduler.result.outage.ImpactReport;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
+import io.systole.simulator.forecast.Forecast;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /// `systole fence`: reboots or powers off a host through its fence device, which interrupts all that runs there.
@@ -59,7 +57,9 @@ public final class FenceCommand extends ClusterCommand {
         var outages = forecast.impact().outages();
         return Stream.concat(
                         ForecastText.notes(cluster, forecast).stream(),
-                        outages.isEmpty() ? Stream.of("Nothing is interrupted.") : outages.stream().map(it -> ImpactText.what(it) + "."))
+                        outages.isEmpty()
+                                ? Stream.of("Nothing is interrupted.")
+                                : outages.stream().map(it -> ImpactText.what(it) + "."))
                 .collect(Collectors.joining("\n"));
     }
 

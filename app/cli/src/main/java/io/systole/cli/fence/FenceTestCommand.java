@@ -14,7 +14,6 @@ import io.systole.control.cluster.report.FenceAction;
 import io.systole.control.cluster.view.HostState;
 import io.systole.control.text.format.ShutdownText;
 import io.systole.model.NodeName;
-import io.systole.simulator.remedy.Advisor;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine;

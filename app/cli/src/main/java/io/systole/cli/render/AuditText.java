@@ -140,7 +140,9 @@ public final class AuditText {
         problem.fix()
                 .ifPresent(tried -> {
                     Fix fix = tried.fix();
-                    text.labelled(indent + "Fix: ", (display.verbose() ? fix.summary() : fix.text()) + ".")
+                    text.labelled(
+                                    indent + "Fix: ",
+                                    (display.verbose() ? fix.summary() : fix.text()) + ".")
                             .commands(indent + "  ", fix.steps());
                 });
     }

@@ -166,7 +166,10 @@ public final class RequestExecution implements RequestSubmission.Requester {
         watcher.scope().add(checked.plan());
         String text = new ChangePlanText(checked.plan()).render(checked.request(), display);
         if (text.equals(shownPlan)) return checked;
-        out.print(shownPlan.isEmpty() ? text : "The cluster has changed meanwhile. The new plan:\n" + text);
+        out.print(
+                shownPlan.isEmpty()
+                        ? text
+                        : "The cluster has changed meanwhile. The new plan:\n" + text);
         out.flush();
         printFixes(checked.plan(), checked.request());
         shownPlan = text;

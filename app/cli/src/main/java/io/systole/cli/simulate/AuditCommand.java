@@ -68,7 +68,9 @@ public final class AuditCommand extends Command {
         AuditReport report =
                 Assessment.audit(
                         Snapshot.ofSaved(document.cib(), now, policy),
-                        /* comparesPolicies= */ policy == Policy.PACEMAKER || layout.isData() || display.display().verbose(),
+                        /* comparesPolicies= */ policy == Policy.PACEMAKER
+                                || layout.isData()
+                                || display.display().verbose(),
                         AuditWorkers.showingProgress());
         print(
                 layout.render(

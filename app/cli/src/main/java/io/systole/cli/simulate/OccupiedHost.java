@@ -1,10 +1,8 @@
 package io.systole.cli.simulate;
 
-import io.systole.simulator.forecast.Forecast;
-
 import io.systole.model.NodeName;
 import io.systole.scheduler.facts.migrationhistory.UncertainVm;
-import io.systole.simulator.SimulationReport;
+import io.systole.simulator.forecast.Forecast;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,7 +19,10 @@ record OccupiedHost(NodeName host, List<String> resources) {
         for (String name : hosts) {
             var host = new NodeName(name);
             var running = forecast.last().explanation().observation().runningOn(host).stream();
-            var inDoubt = forecast.impact().doubts().stream().filter(it -> it.concerns(host)).map(UncertainVm::resource);
+            var inDoubt =
+                    forecast.impact().doubts().stream()
+                            .filter(it -> it.concerns(host))
+                            .map(UncertainVm::resource);
             var resources = Stream.concat(running, inDoubt).distinct().toList();
             if (!resources.isEmpty()) occupied.add(new OccupiedHost(host, resources));
         }

@@ -1,40 +1,34 @@
 package io.systole.cli.simulate;
 
-import io.systole.control.cluster.report.DaemonReports;
-import io.systole.control.cluster.report.HostPrechecks;
-import io.systole.control.cluster.quorum.Votes;
-
-import io.systole.simulator.remedy.AdvisedImpact;
-import io.systole.simulator.remedy.Advisor;
-import io.systole.control.text.format.Display;
-import io.systole.simulator.forecast.Forecast;
-import io.systole.control.text.format.ForecastText;
-import io.systole.simulator.Modification;
-import io.systole.simulator.SimulationRequest;
-import io.systole.control.cluster.view.Snapshot;
-import java.util.function.Supplier;
-import io.systole.control.text.format.WrappedText;
-
-import static java.util.stream.Collectors.joining;
-
-import io.systole.cib.Problem;
 import io.systole.cli.command.Command;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.files.CibFiles;
 import io.systole.cli.render.ReportJson;
 import io.systole.control.assessment.why.Answers;
+import io.systole.control.cluster.quorum.Votes;
+import io.systole.control.cluster.report.DaemonReports;
+import io.systole.control.cluster.report.HostPrechecks;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.text.format.Display;
+import io.systole.control.text.format.ForecastText;
 import io.systole.control.text.format.ImpactText;
 import io.systole.control.text.format.WhyText;
+import io.systole.control.text.format.WrappedText;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
-import io.systole.scheduler.result.outage.ImpactReport;
+import io.systole.simulator.Modification;
 import io.systole.simulator.ReportText;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
+import io.systole.simulator.SimulationRequest;
+import io.systole.simulator.forecast.Forecast;
+import io.systole.simulator.remedy.AdvisedImpact;
+import io.systole.simulator.remedy.Advisor;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 
 /// `systole simulate FILE …`: shows what the scheduler would do with a CIB, and why. It changes only files that options name.
@@ -85,21 +79,39 @@ public final class Simulate extends Command {
         new OptionNameValidator(report.before()).check(simulateOptions, err()::println);
         warnings(report).forEach(err()::println);
 
-        Snapshot cluster = withVotes(Snapshot.ofSaved(report.input(), request.instant(), request.policy()));
-        Optional<Forecast> forecast = report.schedule().map(it -> cluster.forecast(it, report::before));
+        Snapshot cluster =
+                withVotes(Snapshot.ofSaved(report.input(), request.instant(), request.policy()));
+        Optional<Forecast> forecast =
+                report.schedule().map(it -> cluster.forecast(it, report::before));
         // Only `continuity` promises anything about outages.
-        Optional<Forecast> promise = forecast.filter(_ -> request.policy().has(Behavior.HOLD_WITHOUT_CONSENT));
+        Optional<Forecast> promise =
+                forecast.filter(_ -> request.policy().has(Behavior.HOLD_WITHOUT_CONSENT));
         List<OccupiedHost> occupied =
                 forecast.filter(_ -> !simulateOptions.isCrmSimulateFormat())
-                        .map(it -> OccupiedHost.among(simulateOptions.modifications.standby.given(), it))
+                        .map(it ->
+                                OccupiedHost.among(
+                                        simulateOptions.modifications.standby.given(), it))
                         .orElse(List.of());
-        Supplier<Answers> answers = () -> forecast.map(it -> new SimulateAnswers(simulateOptions).answer(it, promise.isPresent())).orElse(Answers.NONE);
+        Supplier<Answers> answers =
+                () ->
+                        forecast.map(it ->
+                                        new SimulateAnswers(simulateOptions)
+                                                .answer(it, promise.isPresent()))
+                                .orElse(Answers.NONE);
         if (simulateOptions.isData())
-            print(simulateOptions.output.layout.render(() -> ReportJson.data(report, problems, answers.get(), simulateOptions.output.scores.isGiven())));
-        else if (simulateOptions.hasWhyOption() && !simulateOptions.isCrmSimulateFormat()) print(WhyText.render(answers.get(), display()));
+            print(
+                    simulateOptions.output.layout.render(() ->
+                            ReportJson.data(
+                                    report,
+                                    problems,
+                                    answers.get(),
+                                    simulateOptions.output.scores.isGiven())));
+        else if (simulateOptions.hasWhyOption() && !simulateOptions.isCrmSimulateFormat())
+            print(WhyText.render(answers.get(), display()));
         else {
             occupied.forEach(it -> print(it.describe()));
-            if (!simulateOptions.output.quiet.isGiven()) promise.ifPresent(it -> printImpact(cluster, it));
+            if (!simulateOptions.output.quiet.isGiven())
+                promise.ifPresent(it -> printImpact(cluster, it));
             print(ReportText.render(report, simulateOptions.output.extras()));
             Answers more = answers.get();
             if (!more.isEmpty()) print("\n" + WhyText.render(more, display()));
@@ -111,7 +123,11 @@ public final class Simulate extends Command {
             return NOT_CARRIED_OUT;
         }
         if (!occupied.isEmpty()) return ExitCodes.BLOCKED;
-        boolean interrupts = promise.filter(it -> !it.first().impact().outages().isEmpty() || !it.impact().outages().isEmpty()).isPresent();
+        boolean interrupts =
+                promise.filter(it ->
+                                !it.first().impact().outages().isEmpty()
+                                        || !it.impact().outages().isEmpty())
+                        .isPresent();
         return interrupts ? ExitCodes.OUTAGE : CommandLine.ExitCode.OK;
     }
 
@@ -135,15 +151,24 @@ public final class Simulate extends Command {
     /// Hosts that are taken away may cost the quorum. `crm_simulate` keeps it, and so does the policy `pacemaker`.
     private SimulationRequest withQuorum(SimulationRequest request) {
         if (!simulateOptions.modifications.quorum.given().isEmpty()
-                || request.modifications().stream().noneMatch(it -> it instanceof Modification.NodeFail || it instanceof Modification.NodeDown))
-            return request;
+                || request.modifications().stream()
+                        .noneMatch(it ->
+                                it instanceof Modification.NodeFail
+                                        || it instanceof Modification.NodeDown)) return request;
         var cluster = Snapshot.ofSaved(request.cib(), request.instant(), request.policy());
-        List<Modification> reaction = cluster.forecast().surroundings().reactionTo(Simulation.modified(request.cib(), request.modifications(), request.present()));
+        List<Modification> reaction =
+                cluster.forecast()
+                        .surroundings()
+                        .reactionTo(
+                                Simulation.modified(
+                                        request.cib(), request.modifications(), request.present()));
         if (reaction.isEmpty()) return request;
         boolean follows = request.policy() != Policy.PACEMAKER;
         err().println(
                         ForecastText.quorumLoss(cluster)
-                                + (follows ? " To keep the quorum, add --quorum true." : " The plan below assumes the quorum all the same; to drop it, add --quorum false."));
+                                + (follows
+                                        ? " To keep the quorum, add --quorum true."
+                                        : " The plan below assumes the quorum all the same; to drop it, add --quorum false."));
         return follows ? request.adding(reaction) : request;
     }
 
@@ -151,14 +176,23 @@ public final class Simulate extends Command {
     private Snapshot withVotes(Snapshot saved) {
         return simulateOptions.modifications.quorum.given().isEmpty()
                 ? saved
-                : saved.with(new DaemonReports(Optional.of(Votes.oneEach(saved.clusterNodes(), /* configured= */ 1)), List.of(), HostPrechecks.NONE));
+                : saved.with(
+                        new DaemonReports(
+                                Optional.of(
+                                        Votes.oneEach(saved.clusterNodes(), /* configured= */ 1)),
+                                List.of(),
+                                HostPrechecks.NONE));
     }
 
     private void printImpact(Snapshot cluster, Forecast forecast) {
-        var text = new WrappedText(display()).verbatim(ImpactText.render(forecast.impact(), display()));
+        var text =
+                new WrappedText(display())
+                        .verbatim(ImpactText.render(forecast.impact(), display()));
         ForecastText.notes(cluster, forecast).forEach(it -> text.paragraph("  ", it));
         print(text.toString());
-        print(ImpactText.fixes(AdvisedImpact.of(forecast.impact(), Advisor.of(forecast)), display()));
+        print(
+                ImpactText.fixes(
+                        AdvisedImpact.of(forecast.impact(), Advisor.of(forecast)), display()));
     }
 
     private Display display() {

@@ -1,17 +1,13 @@
 package io.systole.cli.simulate;
 
-import io.systole.simulator.forecast.Forecast;
-
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.assessment.why.Answers;
 import io.systole.control.cluster.view.OperatorReasonText;
 import io.systole.model.NodeName;
-import io.systole.scheduler.Schedule;
 import io.systole.scheduler.placement.observe.UnconfirmedFailureState;
 import io.systole.scheduler.result.explain.Explanation;
 import io.systole.scheduler.result.explain.WhyNot;
-import io.systole.scheduler.result.outage.ImpactReport;
-import io.systole.simulator.SimulationReport;
+import io.systole.simulator.forecast.Forecast;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
@@ -60,7 +56,9 @@ record SimulateAnswers(SimulateOptions options) {
                         : whys,
                 whyNots,
                 choices,
-                hasImpact && isJsonOrYaml ? Optional.of(AdvisedImpact.of(forecast.impact(), Advisor.of(forecast))) : Optional.empty(),
+                hasImpact && isJsonOrYaml
+                        ? Optional.of(AdvisedImpact.of(forecast.impact(), Advisor.of(forecast)))
+                        : Optional.empty(),
                 OperatorReasonText.NONE);
     }
 

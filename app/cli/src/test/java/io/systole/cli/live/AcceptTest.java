@@ -65,7 +65,8 @@ class AcceptTest extends SimulatedCommands {
         return Assessment.audit(
                 Snapshot.ofSaved(
                         CibReader.fromTree(cluster.document()), cluster.now(), Policy.CONTINUITY),
-                true, Audit.Workers.ONE_BY_ONE);
+                true,
+                Audit.Workers.ONE_BY_ONE);
     }
 
     @Test

@@ -1,22 +1,20 @@
 package io.systole.cli.live;
 
-import io.systole.control.cluster.report.DaemonReports;
-import io.systole.control.cluster.report.HostPrechecks;
-import io.systole.control.cluster.quorum.Votes;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.quorum.Votes;
+import io.systole.control.cluster.report.DaemonReports;
+import io.systole.control.cluster.report.HostPrechecks;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.simulated.Fault;
 import io.systole.simulated.Faults;
 import io.systole.simulated.SimulatedCluster;
-import io.systole.simulator.remedy.Advisor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -304,7 +302,10 @@ class DoctorTest extends SimulatedCommands {
         for (boolean hasTwoNode : List.of(true, false))
             assertEquals(
                     hasTwoNode,
-                    (hasTwoNode ? unknown.with(new DaemonReports(votes, List.of(), HostPrechecks.NONE)) : unknown)
+                    (hasTwoNode
+                                    ? unknown.with(
+                                            new DaemonReports(votes, List.of(), HostPrechecks.NONE))
+                                    : unknown)
                             .advisor()
                             .confirm(it -> it.option("no-quorum-policy", "freeze"))
                             .isPresent());

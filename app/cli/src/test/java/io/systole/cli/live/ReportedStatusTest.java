@@ -76,8 +76,7 @@ class ReportedStatusTest {
     }
 
     private static void assertStarts(UnaryOperator<String> edit) throws IOException {
-        var forecast =
-                view("unseen-after-election", edit).snapshot().forecast();
+        var forecast = view("unseen-after-election", edit).snapshot().forecast();
         assertTrue(
                 forecast.plans()
                         .flatMap(it -> it.graph().steps().stream())

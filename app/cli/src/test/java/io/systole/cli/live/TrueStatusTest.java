@@ -168,10 +168,10 @@ class TrueStatusTest extends TextbookCommands {
     void aLostHostThatNoDeviceReachesIsReportedBeforeAnyAttempt() {
         Snapshot whole =
                 new Snapshot(
-                                TargetRole.stopped(cluster.document(), "fence-kvm1"),
-                                cluster.now(),
-                                _ -> Policy.CONTINUITY);
- Snapshot lost = whole.at(whole.forecast().withLost(List.of(KVM1)).first());
+                        TargetRole.stopped(cluster.document(), "fence-kvm1"),
+                        cluster.now(),
+                        _ -> Policy.CONTINUITY);
+        Snapshot lost = whole.at(whole.forecast().withLost(List.of(KVM1)).first());
         assertEquals(
                 "kvm1 is lost, and no fence device can reach it; web waits for it",
                 ClusterStatus.of(lost, ClusterView.of(lost), Map.of()).protection().reason());

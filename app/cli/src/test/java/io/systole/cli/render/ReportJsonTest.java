@@ -1,8 +1,5 @@
 package io.systole.cli.render;
 
-import io.systole.scheduler.Schedule;
-import io.systole.control.cluster.view.Snapshot;
-
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,10 +9,12 @@ import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.assessment.why.Answers;
 import io.systole.control.cluster.view.OperatorReasonText;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.http.json.Json;
 import io.systole.http.json.JsonReader;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.explain.Reason;
 import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
@@ -80,7 +79,8 @@ class ReportJsonTest {
     /// Asks every question there is.
     private static Advisor advisor(Schedule plan) {
         var input = plan.input();
-        return Advisor.of(Snapshot.ofSaved(input.cib(), input.now(), input.policy()).forecast(plan));
+        return Advisor.of(
+                Snapshot.ofSaved(input.cib(), input.now(), input.policy()).forecast(plan));
     }
 
     private static String askAll(SimulationReport story) {
@@ -111,7 +111,8 @@ class ReportJsonTest {
                                 resources.stream()
                                         .flatMap(it ->
                                                 advisor
-                                                        .forecast().first()
+                                                        .forecast()
+                                                        .first()
                                                         .explanation()
                                                         .choices(it)
                                                         .stream())

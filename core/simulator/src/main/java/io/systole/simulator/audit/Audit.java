@@ -1,29 +1,26 @@
 package io.systole.simulator.audit;
 
-import io.systole.simulator.CibPruner;
-import io.systole.simulator.forecast.Forecast;
-import java.util.function.Function;
-import java.util.Optional;
-import io.systole.scheduler.Schedule;
-
 import io.systole.cib.Cib;
 import io.systole.cib.config.ResourceDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.facts.hostfact.MemoryShortfall;
 import io.systole.scheduler.result.outage.HeldResource;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
+import io.systole.simulator.CibPruner;
 import io.systole.simulator.audit.AuditFinding.Effect;
+import io.systole.simulator.forecast.Forecast;
 import io.systole.simulator.remedy.Goal;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -80,25 +77,45 @@ public record Audit(
         Schedule.Input start = cluster.start();
         Cib cib = CibPruner.of(start.cib());
         Policy policy = start.policy();
-        Function<Policy, EventSimulator> under = it -> new EventSimulator(cluster.from(new Schedule.Input(cib, start.now(), it, /* isLive= */ false)));
+        Function<Policy, EventSimulator> under =
+                it ->
+                        new EventSimulator(
+                                cluster.from(
+                                        new Schedule.Input(
+                                                cib, start.now(), it, /* isLive= */ false)));
         EventSimulator events = under.apply(policy);
-        Optional<EventSimulator> other = Policy.values().stream().filter(it -> comparesPolicies && it != policy).findFirst().map(under);
+        Optional<EventSimulator> other =
+                Policy.values().stream()
+                        .filter(it -> comparesPolicies && it != policy)
+                        .findFirst()
+                        .map(under);
         var ofHosts = new ArrayList<Supplier<List<EventImpact>>>();
-        for (NodeName host : events.hosts(/* inService= */ true)) ofHosts.add(() -> impactsOf(host, events, other));
+        for (NodeName host : events.hosts(/* inService= */ true))
+            ofHosts.add(() -> impactsOf(host, events, other));
         List<EventImpact> trials =
                 workers.all(Stage.HOSTS, ofHosts).stream()
                         .flatMap(List::stream)
-                        .sorted(Comparator.comparingInt((EventImpact it) -> Policy.values().indexOf(it.policy())).thenComparing(EventImpact::event))
+                        .sorted(
+                                Comparator.comparingInt((EventImpact it) ->
+                                                Policy.values().indexOf(it.policy()))
+                                        .thenComparing(EventImpact::event))
                         .toList();
-        var drafts = draftFindings(cib, trials.stream().filter(it -> it.policy() == policy).toList());
-        var searches = drafts.stream().limit(MAX_ADVISED_FINDINGS).<Supplier<List<AuditFinding>>>map(it -> () -> it.advised(events)).toList();
+        var drafts =
+                draftFindings(cib, trials.stream().filter(it -> it.policy() == policy).toList());
+        var searches =
+                drafts.stream()
+                        .limit(MAX_ADVISED_FINDINGS)
+                        .<Supplier<List<AuditFinding>>>map(it -> () -> it.advised(events))
+                        .toList();
         var findings = new ArrayList<AuditFinding>();
         workers.all(Stage.REMEDIES, searches).forEach(findings::addAll);
         drafts.stream().skip(MAX_ADVISED_FINDINGS).forEach(it -> findings.add(it.finding()));
-        return new Audit(policy, trials, findings, events.hosts(/* inService= */ false), events.down());
+        return new Audit(
+                policy, trials, findings, events.hosts(/* inService= */ false), events.down());
     }
 
-    private static List<EventImpact> impactsOf(NodeName host, EventSimulator events, Optional<EventSimulator> other) {
+    private static List<EventImpact> impactsOf(
+            NodeName host, EventSimulator events, Optional<EventSimulator> other) {
         List<EventImpact> inForce = events.simulateAll(host);
         if (other.isEmpty()) return inForce;
         Stream<EventImpact> compared =
@@ -110,8 +127,11 @@ public record Audit(
 
     /// To save time in a large cluster, an impact under the policy `pacemaker` is reused if `continuity` could not improve it.
     private static EventImpact underContinuity(EventImpact impact, EventSimulator events) {
-        var outages = impact.event() == HostScenario.LOST ? impact.unexpectedOutages() : impact.outages();
-        return outages.isEmpty() ? impact.under(Policy.CONTINUITY) : events.simulate(impact.host(), impact.event());
+        var outages =
+                impact.event() == HostScenario.LOST ? impact.unexpectedOutages() : impact.outages();
+        return outages.isEmpty()
+                ? impact.under(Policy.CONTINUITY)
+                : events.simulate(impact.host(), impact.event());
     }
 
     public List<EventImpact> trials(HostScenario event, Policy of) {
@@ -125,7 +145,8 @@ public record Audit(
         return impact.unexpectedOutages().stream()
                 .filter(outage ->
                         findings.stream()
-                                .anyMatch(it -> it.remedy().isPresent()
+                                .anyMatch(it ->
+                                        it.remedy().isPresent()
                                                 && it.event() == impact.event()
                                                 && it.hosts().contains(impact.host())
                                                 && it.resources().contains(outage.resource())))

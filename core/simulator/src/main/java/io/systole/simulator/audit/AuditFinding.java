@@ -4,7 +4,6 @@ import io.systole.model.NodeName;
 import io.systole.simulator.remedy.Fix;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// A finding of an [Audit]: the interruptions that have the same resource as their root cause, collected over all hosts.

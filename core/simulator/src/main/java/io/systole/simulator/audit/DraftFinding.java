@@ -1,18 +1,17 @@
 package io.systole.simulator.audit;
 
-import java.util.ArrayList;
-import io.systole.simulator.forecast.Forecast;
-import java.util.HashSet;
-
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.explain.Cause;
 import io.systole.scheduler.result.explain.Reason;
+import io.systole.simulator.forecast.Forecast;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +20,11 @@ import java.util.stream.Collectors;
 
 /// A finding before the search for a fix. `worst` has the affected resources of the host that has the most, and `others` those of each other host.
 record DraftFinding(
-        Audit.Origin origin, List<AffectedResource> all, AuditFinding finding, List<AffectedResource> worst, List<List<AffectedResource>> others) {
+        Audit.Origin origin,
+        List<AffectedResource> all,
+        AuditFinding finding,
+        List<AffectedResource> worst,
+        List<List<AffectedResource>> others) {
     /// For how many hosts a fix is searched. Each search takes several forecasts.
     private static final int MOST_SEARCHES = 5;
 
@@ -36,7 +39,9 @@ record DraftFinding(
         List<AffectedResource> worst =
                 Collections.max(byHost.values(), Comparator.comparingInt(List::size));
         // The cause equals `because` until `advised` has removed the event itself from it.
-        return new DraftFinding(origin, affected,
+        return new DraftFinding(
+                origin,
+                affected,
                 new AuditFinding(
                         origin.event(),
                         worst.getFirst().root(),
@@ -55,7 +60,9 @@ record DraftFinding(
     /// get a finding of their own.
     List<AuditFinding> advised(EventSimulator events) {
         // No change of the configuration adds memory.
-        return finding.effect() == AuditFinding.Effect.OVERFILL ? List.of(finding) : advised(events.present(), MOST_SEARCHES);
+        return finding.effect() == AuditFinding.Effect.OVERFILL
+                ? List.of(finding)
+                : advised(events.present(), MOST_SEARCHES);
     }
 
     private List<AuditFinding> advised(Forecast present, int mostSearches) {
@@ -72,14 +79,24 @@ record DraftFinding(
             // Another host may need the same step for other resources.
             if (!helps && searches-- > 0) {
                 Fix soFar = fix;
-                fix = fix(forEvent(Advisor.of(present), affected), affected).flatMap(it -> advisor.join(soFar, it)).orElse(fix);
+                fix =
+                        fix(forEvent(Advisor.of(present), affected), affected)
+                                .flatMap(it -> advisor.join(soFar, it))
+                                .orElse(fix);
                 helps = fix != soFar && there.reaches(fix, goal(affected));
             }
             if (helps) helped.add(host(affected));
         }
-        var parts = all.stream().collect(Collectors.partitioningBy(it -> helped.contains(it.trial().host())));
+        var parts =
+                all.stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        it -> helped.contains(it.trial().host())));
         var findings = new ArrayList<AuditFinding>();
-        findings.add(of(origin, parts.getOrDefault(true, List.of())).finding.with(cause, Optional.of(new AuditFinding.Tried(fix, worst.size()))));
+        findings.add(
+                of(origin, parts.getOrDefault(true, List.of()))
+                        .finding
+                        .with(cause, Optional.of(new AuditFinding.Tried(fix, worst.size()))));
         List<AffectedResource> rest = parts.getOrDefault(false, List.of());
         if (!rest.isEmpty()) findings.addAll(of(origin, rest).advised(present, mostSearches / 2));
         return findings;

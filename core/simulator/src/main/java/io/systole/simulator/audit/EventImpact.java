@@ -1,7 +1,5 @@
 package io.systole.simulator.audit;
 
-import io.systole.simulator.forecast.Forecast;
-
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.facts.hostfact.MemoryShortfall;
@@ -9,6 +7,7 @@ import io.systole.scheduler.result.explain.Cause;
 import io.systole.scheduler.result.explain.Explanation;
 import io.systole.scheduler.result.outage.HeldResource;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
+import io.systole.simulator.forecast.Forecast;
 import io.systole.simulator.remedy.Goal;
 import java.util.ArrayList;
 import java.util.List;

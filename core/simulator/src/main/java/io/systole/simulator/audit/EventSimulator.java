@@ -1,23 +1,22 @@
 package io.systole.simulator.audit;
 
-import io.systole.scheduler.result.explain.Cause;
-import java.util.stream.Collectors;
-import io.systole.scheduler.result.explain.Explanation;
-import io.systole.scheduler.result.outage.HeldResource;
 import io.systole.model.InstanceName;
-import java.util.LinkedHashMap;
-import java.util.List;
 import io.systole.model.NodeName;
 import io.systole.scheduler.placement.observe.NodeStatus;
 import io.systole.scheduler.placement.observe.Observation;
-import io.systole.scheduler.result.outage.ResourceImpact.Outage;
-import io.systole.scheduler.result.explain.Outcome;
 import io.systole.scheduler.placement.observe.PrimitiveState;
+import io.systole.scheduler.result.explain.Cause;
+import io.systole.scheduler.result.explain.Explanation;
+import io.systole.scheduler.result.explain.Outcome;
 import io.systole.scheduler.result.explain.Why;
-
+import io.systole.scheduler.result.outage.HeldResource;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import io.systole.simulator.forecast.Forecast;
-import java.util.Set;
 import io.systole.simulator.forecast.WorkMeter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Makes the forecasts for the drain, loss and return of hosts under one policy, and reads them for an [Audit].
 final class EventSimulator {
@@ -55,7 +54,8 @@ final class EventSimulator {
                 .filter(it -> !it.disabled())
                 .map(PrimitiveState::id)
                 .distinct()
-                .filter(it -> !up.contains(it) && !baseline.start().cib().resources().isFenceDevice(it))
+                .filter(it ->
+                        !up.contains(it) && !baseline.start().cib().resources().isFenceDevice(it))
                 .toList();
     }
 
@@ -73,7 +73,10 @@ final class EventSimulator {
         EventImpact loss = simulate(host, HostScenario.LOST);
         Forecast drain = HostScenario.DRAINED.in(present(), host);
         Forecast back = drain.afterwards().supposing(List.of(HostScenario.RETURNED.to(host)));
-        return List.of(impactOf(host, HostScenario.DRAINED, drain), loss, impactOf(host, HostScenario.RETURNED, back));
+        return List.of(
+                impactOf(host, HostScenario.DRAINED, drain),
+                loss,
+                impactOf(host, HostScenario.RETURNED, back));
     }
 
     EventImpact simulate(NodeName host, HostScenario event) {
@@ -82,20 +85,29 @@ final class EventSimulator {
 
     private EventImpact impactOf(NodeName host, HostScenario event, Forecast forecast) {
         boolean isReturn = event == HostScenario.RETURNED;
-        List<Outage> outages = isReturn ? forecast.impact().outages() : additional(forecast.impact().outages(), host);
+        List<Outage> outages =
+                isReturn
+                        ? forecast.impact().outages()
+                        : additional(forecast.impact().outages(), host);
         var judge = new UnexpectedOutages(host, event, forecast.first().explanation());
         // A lost quorum and a host that can't be fenced are risks of their own, and the one cause
         // of all that follows.
-        boolean recovers = !forecast.losesQuorum() && !(forecast.rest() instanceof Forecast.Rest.AwaitsFencing);
+        boolean recovers =
+                !forecast.losesQuorum()
+                        && !(forecast.rest() instanceof Forecast.Rest.AwaitsFencing);
         List<Outage> unexpected = recovers ? judge.among(outages) : List.of();
         return new EventImpact(
                 host,
                 event,
                 baseline.start().policy(),
-                outages.stream().filter(it -> unexpected.contains(it) || !judge.isCoveredByOthers(it)).toList(),
+                outages.stream()
+                        .filter(it -> unexpected.contains(it) || !judge.isCoveredByOthers(it))
+                        .toList(),
                 unexpected,
                 event == HostScenario.DRAINED ? remaining(forecast, host) : List.of(),
-                isReturn || !recovers ? List.of() : EventImpact.Unpromoted.among(promoted, forecast),
+                isReturn || !recovers
+                        ? List.of()
+                        : EventImpact.Unpromoted.among(promoted, forecast),
                 forecast.overfills());
     }
 
@@ -103,7 +115,9 @@ final class EventSimulator {
     private List<Outage> additional(List<Outage> outages, NodeName host) {
         Set<String> interruptedAnyway =
                 changes.stream()
-                        .filter(it -> it.disturbed() && !(it.healthy() && it.before().equals(List.of(host))))
+                        .filter(it ->
+                                it.disturbed()
+                                        && !(it.healthy() && it.before().equals(List.of(host))))
                         .map(Outcome::resource)
                         .collect(Collectors.toSet());
         return outages.stream().filter(it -> !interruptedAnyway.contains(it.resource())).toList();
@@ -118,7 +132,9 @@ final class EventSimulator {
         for (Outcome it : end.outcomes())
             if (it.after().contains(host) && !stays.containsKey(it.resource()))
                 for (Why why : end.why(it.resource()))
-                    stays.put(it.resource(), new HeldResource(it.resource(), host, Cause.inBrief(why.causes())));
+                    stays.put(
+                            it.resource(),
+                            new HeldResource(it.resource(), host, Cause.inBrief(why.causes())));
         return List.copyOf(stays.values());
     }
 }

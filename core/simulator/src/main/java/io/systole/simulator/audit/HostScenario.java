@@ -1,10 +1,9 @@
 package io.systole.simulator.audit;
 
-import io.systole.simulator.forecast.Forecast;
-import java.util.List;
-
 import io.systole.model.NodeName;
 import io.systole.simulator.Modification;
+import io.systole.simulator.forecast.Forecast;
+import java.util.List;
 
 /// An event that an [Audit] simulates for each host.
 public enum HostScenario {
@@ -17,7 +16,8 @@ public enum HostScenario {
 
     /// Supposes the event. A return begins where the drain of the host ends.
     Forecast in(Forecast cluster, NodeName host) {
-        return (this == RETURNED ? DRAINED.in(cluster, host).afterwards() : cluster).supposing(List.of(to(host)));
+        return (this == RETURNED ? DRAINED.in(cluster, host).afterwards() : cluster)
+                .supposing(List.of(to(host)));
     }
 
     Modification to(NodeName host) {

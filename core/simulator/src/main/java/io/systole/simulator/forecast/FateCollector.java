@@ -1,31 +1,31 @@
 package io.systole.simulator.forecast;
 
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.facts.migrationhistory.UncertainVm;
+import io.systole.scheduler.placement.observe.Observation;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import io.systole.scheduler.result.explain.Cause;
 import io.systole.scheduler.result.explain.Explanation;
-import java.util.HashMap;
-import java.util.HashSet;
+import io.systole.scheduler.result.explain.Outcome;
+import io.systole.scheduler.result.explain.Why;
 import io.systole.scheduler.result.outage.ImpactReport;
-import io.systole.model.InstanceName;
 import io.systole.scheduler.result.outage.InterruptionCause;
 import io.systole.scheduler.result.outage.Justification;
+import io.systole.scheduler.result.outage.ResourceImpact;
 import io.systole.scheduler.result.outage.ResourceImpact.Leaves;
+import io.systole.scheduler.result.outage.ResourceImpact.Live;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.systole.scheduler.result.outage.ResourceImpact.Live;
 import java.util.Map;
-import io.systole.model.NodeName;
-import io.systole.scheduler.placement.observe.Observation;
 import java.util.Optional;
-import io.systole.scheduler.result.outage.ResourceImpact.Outage;
-import io.systole.scheduler.result.explain.Outcome;
-import io.systole.scheduler.placement.observe.PrimitiveState;
-import io.systole.scheduler.result.outage.ResourceImpact;
-import io.systole.scheduler.Schedule;
 import java.util.Set;
 import java.util.function.Supplier;
-import io.systole.model.Task;
-import io.systole.scheduler.facts.migrationhistory.UncertainVm;
-import io.systole.scheduler.result.explain.Why;
 
 /// Sums up the plans of a [Forecast] in one [ImpactReport].
 final class FateCollector {
@@ -49,10 +49,14 @@ final class FateCollector {
         var states = new HashMap<String, PrimitiveState>();
         if (impacts.values().stream().anyMatch(Outage.class::isInstance))
             last.explanation().observation().primitives().forEach(it -> states.put(it.id(), it));
-        List<ResourceImpact> all = impacts.values().stream().map(it -> it instanceof Outage outage ? ended(outage, states) : it).toList();
+        List<ResourceImpact> all =
+                impacts.values().stream()
+                        .map(it -> it instanceof Outage outage ? ended(outage, states) : it)
+                        .toList();
         // A simulated probe settles a doubt, but only by inventing the answer.
         var doubts = new LinkedHashMap<String, UncertainVm>();
-        for (Schedule plan : List.of(forecast.first(), last)) plan.impact().doubts().forEach(it -> doubts.putIfAbsent(it.resource(), it));
+        for (Schedule plan : List.of(forecast.first(), last))
+            plan.impact().doubts().forEach(it -> doubts.putIfAbsent(it.resource(), it));
         for (ResourceImpact it : all) if (it instanceof Outage) doubts.remove(it.resource());
         return new ImpactReport(all, last.impact().stays(), List.copyOf(doubts.values()));
     }
@@ -61,20 +65,26 @@ final class FateCollector {
         for (ResourceImpact impact : plan.impact().impacts())
             switch (impact) {
                 case Live(var vm, var from, var to) -> {
-                    if (forecast.happens(plan, vm, List.of(to))) impacts.putIfAbsent(List.of(vm, from, to), impact);
+                    if (forecast.happens(plan, vm, List.of(to)))
+                        impacts.putIfAbsent(List.of(vm, from, to), impact);
                 }
                 case Leaves(var instance, var from, _) -> {
-                    if (forecast.happens(plan, instance, List.of(from))) impacts.putIfAbsent(key(instance, from), impact);
+                    if (forecast.happens(plan, instance, List.of(from)))
+                        impacts.putIfAbsent(key(instance, from), impact);
                 }
                 case Outage it -> {
                     boolean happens = forecast.happens(plan, it.resource(), List.of(it.from()));
                     if (happens) add(it);
-                    else if (plan.explanation().isLost(it.from())) add(it.endingOn(Optional.empty()));
+                    else if (plan.explanation().isLost(it.from()))
+                        add(it.endingOn(Optional.empty()));
                 }
             }
         for (NodeName host : plan.explanation().observation().nodes())
             if (plan.explanation().isLost(host) && lost.add(host))
-                addLostWith(host, plan, plan == forecast.first() ? before.get() : plan.explanation().observation());
+                addLostWith(
+                        host,
+                        plan,
+                        plan == forecast.first() ? before.get() : plan.explanation().observation());
     }
 
     private void add(Outage outage) {
@@ -95,8 +105,11 @@ final class FateCollector {
         if (untouched.isEmpty()) return;
         // A VM that is still being copied to the lost host runs on.
         for (PrimitiveState it : state.primitives())
-            if (it.pending().filter(step -> step.task().equals(Task.MIGRATE_TO) && !plan.explanation().isLost(step.node())).isPresent())
-                untouched.remove(it.id());
+            if (it.pending()
+                    .filter(step ->
+                            step.task().equals(Task.MIGRATE_TO)
+                                    && !plan.explanation().isLost(step.node()))
+                    .isPresent()) untouched.remove(it.id());
         for (Outcome it : plan.explanation().outcomes())
             if (untouched.contains(it.name()))
                 for (Why why : plan.explanation().why(it.resource())) {
@@ -123,7 +136,11 @@ final class FateCollector {
         Explanation last = forecast.last().explanation();
         // In a simulation a lost remote node is back as soon as it has been fenced. Its connection,
         // and what runs on it again, must not count as recovered.
-        if (lost.stream().anyMatch(it -> !last.isLost(it) && (it.isSame(end.id()) || end.nodes().contains(it)))) return outage;
-        return outage.endingOn(end.nodes().stream().filter(it -> !last.isLost(it) && !end.failed()).findFirst());
+        if (lost.stream()
+                .anyMatch(it ->
+                        !last.isLost(it) && (it.isSame(end.id()) || end.nodes().contains(it))))
+            return outage;
+        return outage.endingOn(
+                end.nodes().stream().filter(it -> !last.isLost(it) && !end.failed()).findFirst());
     }
 }

@@ -1,37 +1,37 @@
 package io.systole.simulator.forecast;
 
-import java.util.ArrayList;
 import io.systole.cib.Cib;
-import io.systole.cib.xml.CibReader;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.stream.Collectors;
 import io.systole.cib.document.Element;
-import io.systole.simulator.Execution;
-import java.util.HashSet;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.HistoryEntry;
-import io.systole.scheduler.result.outage.ImpactReport;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.LinkedHashMap;
-import java.util.List;
-import io.systole.scheduler.facts.hostfact.MemoryShortfall;
-import io.systole.simulator.Modification;
-import io.systole.scheduler.result.explain.NodeChange;
+import io.systole.cib.xml.CibReader;
 import io.systole.model.NodeName;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.systole.scheduler.placement.observe.Observation;
-import java.util.Optional;
-import io.systole.scheduler.result.explain.Outcome;
+import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
-import java.util.Set;
+import io.systole.scheduler.facts.hostfact.MemoryShortfall;
+import io.systole.scheduler.placement.observe.Observation;
+import io.systole.scheduler.result.explain.NodeChange;
+import io.systole.scheduler.result.explain.Outcome;
+import io.systole.scheduler.result.outage.ImpactReport;
+import io.systole.simulator.Execution;
+import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
 import io.systole.transition.Step;
-import java.util.stream.Stream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
-import io.systole.model.Task;
-import io.systole.cib.document.TreeEdit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// What a cluster does from some state on, until it is at rest. Each operation succeeds unless it is supposed to fail.
 ///
@@ -86,14 +86,16 @@ public final class Forecast {
     }
 
     /// @param state what the scheduler sees in `start`. Asked for only if a host is lost
-    public static Forecast of(Schedule.Input start, Supplier<Observation> state, Surroundings surroundings) {
+    public static Forecast of(
+            Schedule.Input start, Supplier<Observation> state, Surroundings surroundings) {
         return new Forecast(start, state, surroundings, Set.of(), new WorkMeter());
     }
 
     /// Continues a plan that has been made already.
     ///
     /// @param before the state before the events that the plan answers
-    public static Forecast of(Schedule first, Supplier<Observation> before, Surroundings surroundings) {
+    public static Forecast of(
+            Schedule first, Supplier<Observation> before, Surroundings surroundings) {
         Forecast forecast = of(first.input(), before, surroundings);
         forecast.plans.add(first);
         forecast.next = null;
@@ -108,22 +110,37 @@ public final class Forecast {
         // A new DC rewrites all histories, so that some VMs can't move until they are probed. That
         // changes who gets the room.
         if (losesDc(events) && before.get().countsCapacity())
-            cib = CibReader.fromTree(
-                    cib.root().changingChild("status", status ->
-                            TreeEdit.each(status, it -> it.is("lrm_rsc_op"), it -> it.with("crm-debug-origin", HistoryEntry.REWRITTEN))),
-                    cib);
+            cib =
+                    CibReader.fromTree(
+                            cib.root()
+                                    .changingChild(
+                                            "status",
+                                            status ->
+                                                    TreeEdit.each(
+                                                            status,
+                                                            it -> it.is("lrm_rsc_op"),
+                                                            it ->
+                                                                    it.with(
+                                                                            "crm-debug-origin",
+                                                                            HistoryEntry
+                                                                                    .REWRITTEN))),
+                            cib);
         return from(start.with(cib));
     }
 
     public Forecast withLost(List<NodeName> hosts) {
-        return supposing(hosts.stream().<Modification>map(it -> new Modification.NodeFail(it.value())).toList());
+        return supposing(
+                hosts.stream()
+                        .<Modification>map(it -> new Modification.NodeFail(it.value()))
+                        .toList());
     }
 
     private boolean losesDc(List<Modification> events) {
         Element root = start.cib().root();
         return root.grandchildren("status", "node_state")
                 .filter(it -> it.id().equals(root.attribute("dc-uuid", "")))
-                .anyMatch(it -> events.contains(new Modification.NodeFail(it.attribute("uname", ""))));
+                .anyMatch(it ->
+                        events.contains(new Modification.NodeFail(it.attribute("uname", ""))));
     }
 
     /// Supposes that the first live migration of each of these VMs fails.
@@ -139,7 +156,13 @@ public final class Forecast {
     /// Begins where this forecast ends.
     public Forecast afterwards() {
         Schedule last = last();
-        Forecast later = new Forecast(last.input(), last.explanation()::observation, surroundings, Set.of(), meter);
+        Forecast later =
+                new Forecast(
+                        last.input(),
+                        last.explanation()::observation,
+                        surroundings,
+                        Set.of(),
+                        meter);
         later.plans.add(last);
         later.next = null;
         return later;
@@ -202,7 +225,14 @@ public final class Forecast {
         return plans().flatMap(plan ->
                         plan.explanation().outcomes().stream()
                                 .filter(it -> it.change().isPresent())
-                                .filter(it -> happens(plan, it.resource(), Stream.concat(it.before().stream(), it.after().stream()).toList())))
+                                .filter(it ->
+                                        happens(
+                                                plan,
+                                                it.resource(),
+                                                Stream.concat(
+                                                                it.before().stream(),
+                                                                it.after().stream())
+                                                        .toList())))
                 .toList();
     }
 
@@ -247,9 +277,11 @@ public final class Forecast {
 
     /// Returns the input of the plan that follows, or else sets [#rest].
     private Schedule.@Nullable Input after(Schedule plan) {
-        Optional<Schedule.Input> following = plan.graph().hasWork() ? carriedOut(plan) : continued(plan);
+        Optional<Schedule.Input> following =
+                plan.graph().hasWork() ? carriedOut(plan) : continued(plan);
         if (following.isPresent() && plans.size() < MAX_PLANS) return following.get();
-        List<NodeName> unfenced = plan.graph().hasWork() ? transitions.getLast().execution().unfenced() : List.of();
+        List<NodeName> unfenced =
+                plan.graph().hasWork() ? transitions.getLast().execution().unfenced() : List.of();
         if (following.isPresent()) rest = new Rest.NotReached();
         else if (!unfenced.isEmpty()) rest = new Rest.AwaitsFencing(unfenced);
         else rest = plan.graph().hasWork() ? new Rest.NotReached() : new Rest.Reached();
@@ -270,10 +302,17 @@ public final class Forecast {
         List<Modification> departures =
                 execution.done().stream()
                         .filter(it -> it.operation().equals(Task.SHUTDOWN))
-                        .<Modification>map(it -> new Modification.NodeDown(it.target().orElseThrow().name()))
+                        .<Modification>map(
+                                it -> new Modification.NodeDown(it.target().orElseThrow().name()))
                         .toList();
         // Results on different hosts are told apart by their seconds.
-        return Optional.of(input.with(Simulation.modified(Switchovers.after(plan, execution), departures, input.now())).at(input.now().plusSeconds(1)));
+        return Optional.of(
+                input.with(
+                                Simulation.modified(
+                                        Switchovers.after(plan, execution),
+                                        departures,
+                                        input.now()))
+                        .at(input.now().plusSeconds(1)));
     }
 
     /// Returns what happens in a cluster whose scheduler has nothing to do, if anything.
@@ -282,7 +321,8 @@ public final class Forecast {
         Set<String> retried = failedMigrations();
         for (Transition it : transitions)
             for (Step step : it.execution().done())
-                if (step.operation().equals(Task.MIGRATE_FROM)) step.resource().ifPresent(vm -> retried.remove(vm.id()));
+                if (step.operation().equals(Task.MIGRATE_FROM))
+                    step.resource().ifPresent(vm -> retried.remove(vm.id()));
         // When a migration has really failed, nothing says that the next attempt will work.
         Optional<Instant> retry = idle.nextRetry().filter(_ -> !retried.isEmpty());
         return RunningOperations.ended(idle)

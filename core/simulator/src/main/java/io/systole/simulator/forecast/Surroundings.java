@@ -1,9 +1,9 @@
 package io.systole.simulator.forecast;
 
 import io.systole.cib.Cib;
-import java.util.List;
-import io.systole.simulator.Modification;
 import io.systole.model.NodeName;
+import io.systole.simulator.Modification;
+import java.util.List;
 
 /// What a [Forecast] needs to know of a cluster beyond what the scheduler decides: its votes and its fence devices.
 public interface Surroundings {

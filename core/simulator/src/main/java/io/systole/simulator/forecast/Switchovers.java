@@ -1,8 +1,5 @@
 package io.systole.simulator.forecast;
 
-import io.systole.simulator.Execution;
-import io.systole.model.Task;
-
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
@@ -10,8 +7,10 @@ import io.systole.cib.xml.CibReader;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Score;
+import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
+import io.systole.simulator.Execution;
 import java.util.Optional;
 
 /// Swaps the promotion scores after a simulated switchover, in which the promoted role moves to another node. A real agent gives
@@ -23,7 +22,8 @@ final class Switchovers {
     /// Returns the CIB after the plan, with the promotion scores of both ends of each switchover exchanged.
     static Cib after(Schedule schedule, Execution execution) {
         Cib after = execution.after();
-        if (execution.done().stream().noneMatch(it -> it.operation().equals(Task.PROMOTE))) return after;
+        if (execution.done().stream().noneMatch(it -> it.operation().equals(Task.PROMOTE)))
+            return after;
         Element root = after.root();
         for (Outage it : schedule.impact().outages())
             if (it.promotedOn().isPresent())

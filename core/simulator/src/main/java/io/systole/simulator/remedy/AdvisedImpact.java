@@ -6,8 +6,6 @@ import io.systole.scheduler.result.outage.ResourceImpact;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// The impact of a plan, with the fixes that avoid its outages or let held resources move.
 ///
@@ -16,7 +14,8 @@ public record AdvisedImpact(ImpactReport report, Map<String, Fix> fixes) {
     public static AdvisedImpact of(ImpactReport report, Advisor advisor) {
         var fixes = new LinkedHashMap<String, Fix>();
         for (HeldResource held : report.stays())
-            advisor.fixToLeave(held, report.stays()).ifPresent(it -> fixes.put(held.resource(), it));
+            advisor.fixToLeave(held, report.stays())
+                    .ifPresent(it -> fixes.put(held.resource(), it));
         for (ResourceImpact.Outage outage : report.outages())
             advisor.fix(outage.resource()).ifPresent(it -> fixes.put(outage.resource(), it));
         return new AdvisedImpact(report, fixes);

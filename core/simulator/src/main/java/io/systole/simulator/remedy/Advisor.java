@@ -1,13 +1,6 @@
 package io.systole.simulator.remedy;
 
-import java.util.function.UnaryOperator;
-
-import java.util.HashSet;
-
-import io.systole.simulator.forecast.Forecast;
 import io.systole.model.InstanceName;
-import io.systole.simulator.forecast.WorkMeter;
-
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -21,15 +14,19 @@ import io.systole.scheduler.result.explain.ResourceChange;
 import io.systole.scheduler.result.explain.Why;
 import io.systole.scheduler.result.explain.WhyNot;
 import io.systole.scheduler.result.outage.HeldResource;
+import io.systole.simulator.forecast.Forecast;
+import io.systole.simulator.forecast.WorkMeter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,7 +62,8 @@ public final class Advisor {
     public static Advisor of(Forecast forecast) {
         var meter = new WorkMeter();
         var simulator = new RemedySimulator(forecast, meter);
-        return new Advisor(simulator, new RemedyFilter(simulator, simulator, UnaryOperator.identity()), meter);
+        return new Advisor(
+                simulator, new RemedyFilter(simulator, simulator, UnaryOperator.identity()), meter);
     }
 
     public Forecast forecast() {
@@ -100,7 +98,9 @@ public final class Advisor {
 
     /// Returns the nodes that run resources at the start. A fix for an outage must work with their drain or loss, not undo it.
     private Set<NodeName> occupied() {
-        return plan().outcomes().stream().flatMap(it -> it.before().stream()).collect(Collectors.toSet());
+        return plan().outcomes().stream()
+                .flatMap(it -> it.before().stream())
+                .collect(Collectors.toSet());
     }
 
     /// Explains what happens to a resource and its parts, why, and what would fix it if something is wrong.
@@ -183,7 +183,10 @@ public final class Advisor {
     public Optional<Fix> fix(String resource) {
         if (isSpent()) return Optional.empty();
         return forecast.plans()
-                .flatMap(plan -> plan.explanation().why(resource).stream().limit(1).flatMap(it -> goal(it, plan).stream()))
+                .flatMap(plan ->
+                        plan.explanation().why(resource).stream()
+                                .limit(1)
+                                .flatMap(it -> goal(it, plan).stream()))
                 .filter(it -> !it.isMet(forecast))
                 .findFirst()
                 .flatMap(goal -> fix(goal, occupied()));
@@ -198,7 +201,9 @@ public final class Advisor {
                 stays.removeIf(it -> it.resource().equals(held.resource()));
                 stays.add(held);
             }
-        return stays.stream().map(it -> new AdvisedAnswer<>(it.ofKind(reasonKey(it)), fixToLeave(it, stays))).toList();
+        return stays.stream()
+                .map(it -> new AdvisedAnswer<>(it.ofKind(reasonKey(it)), fixToLeave(it, stays)))
+                .toList();
     }
 
     /// A drained host is of no use until all have left it, so a fix must do that for all.
@@ -207,10 +212,12 @@ public final class Advisor {
         List<Goal> goals =
                 all.stream()
                         .filter(it -> it.node().equals(held.node()))
-                        .<Goal>map(it -> new Goal.Leaves(InstanceName.base(it.resource()), it.node()))
+                        .<Goal>map(
+                                it -> new Goal.Leaves(InstanceName.base(it.resource()), it.node()))
                         .distinct()
                         .toList();
-        return fix(goals.size() == 1 ? goals.getFirst() : new Goal.All(goals), occupied()).or(() -> fix(held.resource()));
+        return fix(goals.size() == 1 ? goals.getFirst() : new Goal.All(goals), occupied())
+                .or(() -> fix(held.resource()));
     }
 
     /// Returns a new [HeldResource#kind]: a key that is equal for held resources whose reasons are of the same types.
@@ -248,7 +255,12 @@ public final class Advisor {
                                         simulator,
                                         filter,
                                         goal,
-                                        tried -> new RemedyFinder(configured(), tried, goal, withFenced(given, tried)),
+                                        tried ->
+                                                new RemedyFinder(
+                                                        configured(),
+                                                        tried,
+                                                        goal,
+                                                        withFenced(given, tried)),
                                         () -> meter.work() >= limit || isSpent())
                                 .run());
     }
@@ -297,7 +309,11 @@ public final class Advisor {
                         .filter(it ->
                                 it.reason() instanceof Reason.Unmanaged left && left.maintenance())
                         .map(it ->
-                                new RemedyFinder(configured(), forecast.first(), Goal.none(), Set.of())
+                                new RemedyFinder(
+                                                configured(),
+                                                forecast.first(),
+                                                Goal.none(),
+                                                Set.of())
                                         .of(List.of(it)))
                         .findFirst()
                         .orElse(List.of());

@@ -7,8 +7,6 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.TransitionKey;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
-import io.systole.model.Role;
-import io.systole.model.Score;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -117,10 +115,27 @@ final class ChangeApplier {
     /// live migration, and gives consent to the restart.
     private static Element moved(Element root, Change.Move move) {
         String id = RequestedLocation.PREFER + move.resource();
-        Element host = Element.of("expression", "id", id + "-host", "attribute", "#uname", "operation", "eq", "value", move.node().value());
+        Element host =
+                Element.of(
+                        "expression",
+                        "id",
+                        id + "-host",
+                        "attribute",
+                        "#uname",
+                        "operation",
+                        "eq",
+                        "value",
+                        move.node().value());
         Element rule =
                 Element.of("rsc_location", "id", id, "rsc", move.resource())
-                        .adding(Element.of("rule", "id", id + "-rule", "score", RequestedLocation.MOVE_SCORE).adding(host));
+                        .adding(
+                                Element.of(
+                                                "rule",
+                                                "id",
+                                                id + "-rule",
+                                                "score",
+                                                RequestedLocation.MOVE_SCORE)
+                                        .adding(host));
         Element moved =
                 section(root, "constraints", all -> TreeEdit.childWithId(all, rule, it -> it));
         return move.isLive()

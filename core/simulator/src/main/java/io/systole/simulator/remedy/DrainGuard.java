@@ -1,25 +1,25 @@
 package io.systole.simulator.remedy;
 
+import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.placement.observe.NodeStatus;
+import io.systole.scheduler.result.explain.Explanation;
+import io.systole.scheduler.result.explain.Outcome;
+import io.systole.simulator.Modification;
+import io.systole.simulator.forecast.Forecast;
+import io.systole.simulator.forecast.WorkMeter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import io.systole.scheduler.result.explain.Explanation;
-import io.systole.simulator.forecast.Forecast;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.systole.simulator.Modification;
-import io.systole.model.NodeName;
-import io.systole.scheduler.placement.observe.NodeStatus;
-import io.systole.scheduler.result.explain.Outcome;
-import java.util.function.Predicate;
-import io.systole.scheduler.Schedule;
 import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import java.util.TreeSet;
-import io.systole.simulator.forecast.WorkMeter;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds out whether a remedy makes a later drain worse. Each host is drained alone, with the others in service.
 final class DrainGuard {
@@ -69,9 +69,18 @@ final class DrainGuard {
         Forecast atRest = tried.afterwards();
         // A resource on a lost host is down whatever the remedy does.
         Set<String> running = active(original.last(), _ -> true);
-        long started = active(atRest.first(), _ -> true).stream().filter(it -> !running.contains(it) && !atRest.start().cib().resources().isFenceDevice(it)).count();
+        long started =
+                active(atRest.first(), _ -> true).stream()
+                        .filter(it ->
+                                !running.contains(it)
+                                        && !atRest.start().cib().resources().isFenceDevice(it))
+                        .count();
         long limit = meter.work() + MOST_WORK;
-        var left = new ArrayDeque<>(Stream.concat(likely.stream().filter(hosts::contains), hosts.stream()).distinct().toList());
+        var left =
+                new ArrayDeque<>(
+                        Stream.concat(likely.stream().filter(hosts::contains), hosts.stream())
+                                .distinct()
+                                .toList());
         boolean isWorse = false;
         while (!isWorse && !left.isEmpty() && meter.work() < limit) {
             NodeName host = left.removeFirst();
@@ -84,13 +93,16 @@ final class DrainGuard {
     /// other is worse if a running resource now blocks it, or if it leaves more resources down.
     private boolean isWorse(Drain withRemedy, NodeName host, long started, boolean mayHold) {
         if (withRemedy.isClean()) return false;
-        Drain before = drainsWithoutRemedy.computeIfAbsent(host, _ -> drain(withoutRemedy.get().afterwards(), host));
+        Drain before =
+                drainsWithoutRemedy.computeIfAbsent(
+                        host, _ -> drain(withoutRemedy.get().afterwards(), host));
         Set<String> running = active(original.last(), _ -> true);
         boolean wasBlocked = !before.remaining().isEmpty();
         boolean isBlocked = !Collections.disjoint(withRemedy.remaining(), running);
         // The remedy is meant to hold, and holds a resource that the drain would otherwise leave
         // down.
-        boolean isBlockIntended = mayHold && !Collections.disjoint(before.down(), withRemedy.remaining());
+        boolean isBlockIntended =
+                mayHold && !Collections.disjoint(before.down(), withRemedy.remaining());
         // What runs only thanks to the remedy needs room, too, and may get that of another.
         boolean leavesMoreDown = withRemedy.down().size() - started > before.down().size();
         return !wasBlocked && ((isBlocked && !isBlockIntended) || leavesMoreDown);
@@ -99,7 +111,8 @@ final class DrainGuard {
     /// Returns the forecast for the drain of this host, with all other drains ended.
     Forecast drainOf(NodeName host, Forecast cluster) {
         var events = new ArrayList<Modification>();
-        for (NodeName other : drained) events.add(new Modification.Standby(other.value(), Modification.Switch.OFF));
+        for (NodeName other : drained)
+            events.add(new Modification.Standby(other.value(), Modification.Switch.OFF));
         events.add(new Modification.Standby(host.value(), Modification.Switch.ON));
         return cluster.supposing(events);
     }
@@ -115,7 +128,9 @@ final class DrainGuard {
     /// Returns the resources that run on matching nodes when the last plan of a forecast is made.
     private static Set<String> active(Schedule last, Predicate<NodeName> where) {
         return last.explanation().outcomes().stream()
-                .filter(it -> it.before().stream().anyMatch(where.and(node -> !last.explanation().isLost(node))))
+                .filter(it ->
+                        it.before().stream()
+                                .anyMatch(where.and(node -> !last.explanation().isLost(node))))
                 .map(Outcome::name)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -1,7 +1,5 @@
 package io.systole.simulator.remedy;
 
-import io.systole.simulator.forecast.Forecast;
-
 import io.systole.model.Commands;
 import io.systole.scheduler.Schedule;
 import java.util.Comparator;

@@ -1,10 +1,8 @@
 package io.systole.simulator.remedy;
 
-import java.util.function.BooleanSupplier;
-import io.systole.simulator.forecast.Forecast;
-
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.explain.Outcome;
+import io.systole.simulator.forecast.Forecast;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -12,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// Searches the proposed remedies for the least harmful step that reaches one [Goal] and passes the [RemedyFilter]. A step is
@@ -66,9 +65,7 @@ final class FixSearch {
     }
 
     private long interruptions(List<Remedy> step) {
-        return simulator.of(step).changes().stream()
-                .filter(Outcome::disturbed)
-                .count();
+        return simulator.of(step).changes().stream().filter(Outcome::disturbed).count();
     }
 
     /// Ranks a step by its harm. The three mildest harms (`NONE`, `SETTING`, `RELAXATION`) rank the same, so that the

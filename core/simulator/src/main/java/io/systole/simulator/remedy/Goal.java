@@ -1,18 +1,17 @@
 package io.systole.simulator.remedy;
 
-import io.systole.simulator.forecast.Forecast;
-import io.systole.scheduler.Schedule;
-import java.util.stream.Stream;
-
 import io.systole.model.NodeName;
 import io.systole.model.Role;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.explain.Cause;
 import io.systole.scheduler.result.explain.Explanation;
 import io.systole.scheduler.result.explain.Outcome;
 import io.systole.scheduler.result.explain.Reason;
 import io.systole.scheduler.result.explain.WhyNot;
+import io.systole.simulator.forecast.Forecast;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A condition on a forecast that a fix must achieve, such as that a resource runs or leaves a node. Goals name resources without
 /// instance numbers, because the instances of a clone may swap their numbers from plan to plan.
@@ -85,12 +84,15 @@ public sealed interface Goal {
             case All(var goals) -> goals.stream().allMatch(it -> it.isMet(forecast));
             case RunsUnfenced _ -> isMet(forecast.first().explanation());
             case Spared(var name, _) ->
-                    forecast.plans().allMatch(it -> isMet(it.explanation())) && new Runs(name, /* copies= */ 1).isMet(forecast);
+                    forecast.plans().allMatch(it -> isMet(it.explanation()))
+                            && new Runs(name, /* copies= */ 1).isMet(forecast);
             case Runs _, RunsOn _, MayRunOn _, Promoted _, Leaves _, AsPreferred _, Stopped _ -> {
                 Schedule last = forecast.last();
                 // What the last plan has yet to do may never happen.
                 yield isMet(last.explanation())
-                        && (!last.graph().hasWork() || outcomes(last.explanation()).stream().allMatch(it -> it.change().isEmpty()));
+                        && (!last.graph().hasWork()
+                                || outcomes(last.explanation()).stream()
+                                        .allMatch(it -> it.change().isEmpty()));
             }
         };
     }
@@ -98,12 +100,20 @@ public sealed interface Goal {
     /// Returns the plans whose causes keep the forecast from the goal: the first that misses it, and the last.
     default List<Schedule> missedIn(Forecast forecast) {
         Stream<Schedule> first = forecast.plans().filter(it -> !isMet(it.explanation())).limit(1);
-        return (avoidsInterruption() && !(this instanceof All) ? first : Stream.concat(first, Stream.of(forecast.last()))).distinct().toList();
+        return (avoidsInterruption() && !(this instanceof All)
+                        ? first
+                        : Stream.concat(first, Stream.of(forecast.last())))
+                .distinct()
+                .toList();
     }
 
     /// Returns the changes of the resources that the goal concerns or, if there are none, their present state.
     default List<Outcome> outcomes(Forecast forecast) {
-        var changes = forecast.plans().flatMap(it -> outcomes(it.explanation()).stream()).filter(it -> it.change().isPresent()).toList();
+        var changes =
+                forecast.plans()
+                        .flatMap(it -> outcomes(it.explanation()).stream())
+                        .filter(it -> it.change().isPresent())
+                        .toList();
         return changes.isEmpty() ? outcomes(forecast.first().explanation()) : changes;
     }
 
@@ -128,10 +138,16 @@ public sealed interface Goal {
             case Promoted _ ->
                     outcomes.stream().anyMatch(it -> it.healthy() && it.role() == Role.PROMOTED);
             case Spared _ ->
-                    outcomes.stream().allMatch(it -> it.healthy() && !it.disturbed() && it.status() == Outcome.Status.HAPPENS);
+                    outcomes.stream()
+                            .allMatch(it ->
+                                    it.healthy()
+                                            && !it.disturbed()
+                                            && it.status() == Outcome.Status.HAPPENS);
             case Leaves(var name, var node) ->
                     (plan.outcomes(name).stream().anyMatch(Outcome::healthy)
-                                    || plan.observation().metaAttribute(name, "on-drain").equals(Optional.of("stop")))
+                                    || plan.observation()
+                                            .metaAttribute(name, "on-drain")
+                                            .equals(Optional.of("stop")))
                             && outcomes.stream().noneMatch(it -> it.after().contains(node));
             case Stopped _ -> outcomes.stream().allMatch(it -> it.after().isEmpty());
             case AsPreferred _ ->
@@ -176,7 +192,10 @@ public sealed interface Goal {
                     plan.outcomes(name).stream().filter(it -> it.after().contains(node)).toList();
             // What is no instance may have migrated meanwhile.
             case Spared(var name, var node) ->
-                    plan.outcomes(name).stream().filter(it -> it.before().contains(node) || it.resource().equals(it.name())).toList();
+                    plan.outcomes(name).stream()
+                            .filter(it ->
+                                    it.before().contains(node) || it.resource().equals(it.name()))
+                            .toList();
             case All(var goals) ->
                     goals.stream().flatMap(it -> it.outcomes(plan).stream()).distinct().toList();
         };

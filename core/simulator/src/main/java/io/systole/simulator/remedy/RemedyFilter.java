@@ -1,14 +1,13 @@
 package io.systole.simulator.remedy;
 
-import io.systole.simulator.forecast.Forecast;
-import java.util.function.UnaryOperator;
-
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.explain.Explanation;
 import io.systole.scheduler.result.explain.Outcome;
+import io.systole.simulator.forecast.Forecast;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Decides whether a step may be advised as a [Fix]. A step is one remedy, or the same change for several resources. The filter
@@ -64,7 +63,9 @@ final class RemedyFilter {
     /// The step is taken before the event. If the cluster then changes, as by a start that takes the new room, the event meets another state.
     boolean reaches(Goal goal, List<Remedy> step) {
         return whatIf.reaches(goal, step)
-                && (present == whatIf || present.changes(step).isEmpty() || goal.isMet(event.apply(present.of(step).afterwards())));
+                && (present == whatIf
+                        || present.changes(step).isEmpty()
+                        || goal.isMet(event.apply(present.of(step).afterwards())));
     }
 
     /// Returns the step as a fix if it reaches the goal, breaks no constraint, fences no host, and makes no later drain
@@ -90,9 +91,16 @@ final class RemedyFilter {
         // leave the resource down.
         var drains =
                 mayWorsenDrains
-                        ? present.drains().judge(present.of(step), /* likely= */ hostsOf(result, step), /* mayHold= */ step.getFirst().holds())
+                        ? present.drains()
+                                .judge(
+                                        present.of(step),
+                                        /* likely= */ hostsOf(result, step),
+                                        /* mayHold= */ step.getFirst().holds())
                         : new DrainGuard.Verdict(/* isWorse= */ false, /* untriedHosts= */ 0);
-        return drains.isWorse() ? Optional.empty() : Optional.of(new Passed(goal, step, consequences(step, result, drains.untriedHosts())));
+        return drains.isWorse()
+                ? Optional.empty()
+                : Optional.of(
+                        new Passed(goal, step, consequences(step, result, drains.untriedHosts())));
     }
 
     /// Whether the step makes recovery depend on a quorum that ends with the loss of a host.
@@ -116,7 +124,8 @@ final class RemedyFilter {
         Explanation plan = whatIf.of(step).last().explanation();
         return goal.avoidsInterruption()
                 && !step.getFirst().holds()
-                && goal.outcomes(plan).stream().anyMatch(it -> it.after().stream().anyMatch(plan::isDrained));
+                && goal.outcomes(plan).stream()
+                        .anyMatch(it -> it.after().stream().anyMatch(plan::isDrained));
     }
 
     private boolean cleansFenceDevice(Remedy remedy) {

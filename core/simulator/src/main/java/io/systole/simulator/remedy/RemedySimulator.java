@@ -1,30 +1,29 @@
 package io.systole.simulator.remedy;
 
 import io.systole.cib.Cib;
-import io.systole.simulator.CibPruner;
-import io.systole.cib.xml.CibReader;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import io.systole.scheduler.result.explain.ConstraintEffects;
 import io.systole.cib.document.Element;
-import java.util.HashMap;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
+import io.systole.cib.xml.CibReader;
 import io.systole.model.NodeName;
-import org.jspecify.annotations.Nullable;
-import io.systole.scheduler.result.explain.Outcome;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
-import java.util.Set;
-import io.systole.simulator.Simulation;
 import io.systole.scheduler.facts.storage.StorageUse;
-import java.util.stream.Stream;
-
+import io.systole.scheduler.result.explain.ConstraintEffects;
 import io.systole.scheduler.result.explain.Explanation;
+import io.systole.scheduler.result.explain.Outcome;
+import io.systole.simulator.CibPruner;
+import io.systole.simulator.Simulation;
 import io.systole.simulator.forecast.Forecast;
-import java.util.HashSet;
 import io.systole.simulator.forecast.WorkMeter;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Makes the [Forecast] of one cluster with remedies applied, and compares it with the one without.
 ///
@@ -69,7 +68,8 @@ final class RemedySimulator {
     }
 
     List<StorageUse> storageUses() {
-        if (storageUses == null) storageUses = original.first().explanation().observation().storageUses();
+        if (storageUses == null)
+            storageUses = original.first().explanation().observation().storageUses();
         return storageUses;
     }
 
@@ -98,27 +98,40 @@ final class RemedySimulator {
         List<Change> changes = remedies.stream().map(Remedy::change).toList();
         Forecast attempt = attempt(changes);
         if (remedies.stream().noneMatch(Remedy::assumesRepair)
-                || evacuated(original.first()).containsAll(evacuated(attempt.first()))) return attempt;
+                || evacuated(original.first()).containsAll(evacuated(attempt.first())))
+            return attempt;
         // The fencing of the other hosts does not wait until somebody has repaired one.
-        return attempt(Stream.concat(changes.stream(), Stream.of(new Change.Option("evacuate-before-fencing", "0"))).toList());
+        return attempt(
+                Stream.concat(
+                                changes.stream(),
+                                Stream.of(new Change.Option("evacuate-before-fencing", "0")))
+                        .toList());
     }
 
     private Forecast attempt(List<Change> changes) {
         if (start == null) {
             Schedule.Input whole = original.start();
-            start = whole.cib().resources().all().count() >= LARGE ? whole.with(CibPruner.of(whole.cib())) : whole;
+            start =
+                    whole.cib().resources().all().count() >= LARGE
+                            ? whole.with(CibPruner.of(whole.cib()))
+                            : whole;
         }
         Schedule.Input unchanged = start;
-        return attempts.computeIfAbsent(changes, _ -> original.countedOn(meter).from(changed(unchanged, changes)));
+        return attempts.computeIfAbsent(
+                changes, _ -> original.countedOn(meter).from(changed(unchanged, changes)));
     }
 
     /// Returns the VMs that migrate off a host which is fenced without remedies, and which this plan has not saved.
     private List<String> evacuated(Schedule plan) {
-        List<NodeName> doomed = original.fenced().stream().filter(plan.explanation()::isToBeFenced).toList();
+        List<NodeName> doomed =
+                original.fenced().stream().filter(plan.explanation()::isToBeFenced).toList();
         return doomed.isEmpty()
                 ? List.of()
                 : plan.explanation().outcomes().stream()
-                        .filter(it -> it.healthy() && !it.disturbed() && !Collections.disjoint(it.before(), doomed))
+                        .filter(it ->
+                                it.healthy()
+                                        && !it.disturbed()
+                                        && !Collections.disjoint(it.before(), doomed))
                         .map(Outcome::name)
                         .toList();
     }
@@ -126,26 +139,45 @@ final class RemedySimulator {
     /// Whether the goal is met, and each requested move happens as requested and lasts.
     boolean reaches(Goal goal, List<Remedy> remedies) {
         Forecast attempt = of(remedies);
-        return goal.isMet(attempt) && remedies.stream().allMatch(it -> !(it.change() instanceof Change.Move move) || lasts(move, attempt));
+        return goal.isMet(attempt)
+                && remedies.stream()
+                        .allMatch(it ->
+                                !(it.change() instanceof Change.Move move) || lasts(move, attempt));
     }
 
     private static boolean lasts(Change.Move move, Forecast attempt) {
-        return attempt.last().explanation().outcomes(move.resource()).stream().allMatch(it -> it.after().equals(List.of(move.node())))
-                && !(move.isLive() && attempt.plans().flatMap(it -> it.explanation().outcomes(move.resource()).stream()).anyMatch(Outcome::disturbed));
+        return attempt.last().explanation().outcomes(move.resource()).stream()
+                        .allMatch(it -> it.after().equals(List.of(move.node())))
+                && !(move.isLive()
+                        && attempt.plans()
+                                .flatMap(it -> it.explanation().outcomes(move.resource()).stream())
+                                .anyMatch(Outcome::disturbed));
     }
 
     /// Returns the outcomes that occur only with the remedies: new changes, and starts that no longer happen. Fence devices
     /// are left out.
     List<Outcome> changes(List<Remedy> remedies) {
         List<Outcome> anyway = original.changes();
-        var known = anyway.stream().map(RemedySimulator::comparableParts).collect(Collectors.toCollection(HashSet::new));
-        Set<String> started = anyway.stream().filter(it -> it.before().isEmpty() && it.healthy()).map(Outcome::name).collect(Collectors.toSet());
+        var known =
+                anyway.stream()
+                        .map(RemedySimulator::comparableParts)
+                        .collect(Collectors.toCollection(HashSet::new));
+        Set<String> started =
+                anyway.stream()
+                        .filter(it -> it.before().isEmpty() && it.healthy())
+                        .map(Outcome::name)
+                        .collect(Collectors.toSet());
         // A clone may have had an instance down all along.
-        original.last().explanation().outcomes().stream().filter(it -> !it.healthy()).forEach(it -> known.add(comparableParts(it)));
+        original.last().explanation().outcomes().stream()
+                .filter(it -> !it.healthy())
+                .forEach(it -> known.add(comparableParts(it)));
         Forecast attempt = of(remedies);
         var resources = attempt.start().cib().resources();
         Explanation last = attempt.last().explanation();
-        return Stream.concat(attempt.changes().stream(), last.outcomes().stream().filter(it -> !it.healthy() && started.contains(it.name())))
+        return Stream.concat(
+                        attempt.changes().stream(),
+                        last.outcomes().stream()
+                                .filter(it -> !it.healthy() && started.contains(it.name())))
                 .filter(it -> !resources.isFenceDevice(it.name()) && !endsWithDrain(it, last))
                 .filter(it -> known.add(comparableParts(it)))
                 .toList();
@@ -164,15 +196,23 @@ final class RemedySimulator {
     /// lost hosts is down already, and does not count.
     List<Outcome> interrupted(List<Remedy> remedies) {
         var withoutRemedies =
-                original.changes().stream().filter(Outcome::disturbed).map(it -> List.of(it.name(), it.before())).collect(Collectors.toSet());
+                original.changes().stream()
+                        .filter(Outcome::disturbed)
+                        .map(it -> List.of(it.name(), it.before()))
+                        .collect(Collectors.toSet());
         return changes(remedies).stream()
-                .filter(it -> !it.before().stream().allMatch(original.first().explanation()::isLost))
-                .filter(it -> it.disturbed() && !withoutRemedies.contains(List.of(it.name(), it.before())))
+                .filter(it ->
+                        !it.before().stream().allMatch(original.first().explanation()::isLost))
+                .filter(it ->
+                        it.disturbed()
+                                && !withoutRemedies.contains(List.of(it.name(), it.before())))
                 .toList();
     }
 
     /// Returns the hosts that are fenced only with the remedies.
     List<NodeName> fenced(List<Remedy> remedies) {
-        return of(remedies).fenced().stream().filter(it -> !original.fenced().contains(it)).toList();
+        return of(remedies).fenced().stream()
+                .filter(it -> !original.fenced().contains(it))
+                .toList();
     }
 }

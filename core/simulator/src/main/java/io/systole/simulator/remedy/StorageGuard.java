@@ -1,11 +1,10 @@
 package io.systole.simulator.remedy;
 
-import io.systole.simulator.forecast.Forecast;
-import io.systole.scheduler.result.explain.Reason;
-
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.facts.storage.StorageUse;
+import io.systole.scheduler.result.explain.Reason;
+import io.systole.simulator.forecast.Forecast;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;

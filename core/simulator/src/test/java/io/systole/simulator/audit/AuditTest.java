@@ -1,10 +1,5 @@
 package io.systole.simulator.audit;
 
-import io.systole.simulator.forecast.Forecast;
-import io.systole.simulator.Modification;
-import io.systole.scheduler.Scheduler;
-import io.systole.simulator.forecast.Surroundings;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,10 +11,14 @@ import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
+import io.systole.simulator.Modification;
 import io.systole.simulator.RunOutcome;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationRequest;
+import io.systole.simulator.forecast.Forecast;
+import io.systole.simulator.forecast.Surroundings;
 import io.systole.simulator.remedy.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +29,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,11 +59,17 @@ class AuditTest {
             };
 
     private static Forecast forecast(Cib cib, Policy policy) {
-        return Forecast.of(new Schedule.Input(cib, PRESENT, policy, false), () -> Scheduler.observe(cib, PRESENT, policy), FAVOURABLE);
+        return Forecast.of(
+                new Schedule.Input(cib, PRESENT, policy, false),
+                () -> Scheduler.observe(cib, PRESENT, policy),
+                FAVOURABLE);
     }
 
     private static Audit audit(Cib cib) {
-        return Audit.of(forecast(cib, Scheduler.policyOf(cib, PRESENT).orElse(Policy.PACEMAKER)), true, Audit.Workers.ONE_BY_ONE);
+        return Audit.of(
+                forecast(cib, Scheduler.policyOf(cib, PRESENT).orElse(Policy.PACEMAKER)),
+                true,
+                Audit.Workers.ONE_BY_ONE);
     }
 
     private static Cib example(String name) throws IOException {
@@ -99,13 +103,8 @@ class AuditTest {
         assertTrue(
                 staysDown(
                         "app",
-                        HostScenario.LOST.in(events.present(), host).first()
-                                .impact()
-                                .outages()));
-        assertFalse(
-                staysDown(
-                        "app",
-                        events.simulate(host, HostScenario.LOST).outages()));
+                        HostScenario.LOST.in(events.present(), host).first().impact().outages()));
+        assertFalse(staysDown("app", events.simulate(host, HostScenario.LOST).outages()));
     }
 
     /// db and app fill n1. Each fits on n2 or n3 after five migrations, and one transition has at most eight.
@@ -236,9 +235,7 @@ class AuditTest {
         for (AuditFinding finding : audit(cib).findings())
             for (AuditFinding.Tried tried : finding.remedy().stream().toList()) {
                 int before =
-                        unexpectedOutages(
-                                finding,
-                                host -> events.simulate(host, finding.event()));
+                        unexpectedOutages(finding, host -> events.simulate(host, finding.event()));
                 int after =
                         unexpectedOutages(
                                 finding,
@@ -251,7 +248,8 @@ class AuditTest {
                                                                     PRESENT,
                                                                     Policy.PACEMAKER,
                                                                     false));
-                                    return new EventSimulator(forecast(changed.cib(), changed.policy()))
+                                    return new EventSimulator(
+                                                    forecast(changed.cib(), changed.policy()))
                                             .simulate(host, finding.event());
                                 });
                 assertTrue(after < before, tried.fix().command());

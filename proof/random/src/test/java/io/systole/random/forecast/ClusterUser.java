@@ -1,52 +1,51 @@
 package io.systole.random.forecast;
 
-import java.util.function.Consumer;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibWriter;
+import io.systole.cli.command.Failure;
+import io.systole.cli.dev.SimulatedClusterTime;
+import io.systole.cli.live.ClusterCommands;
+import io.systole.cli.simulate.AuditCommand;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.workflow.PendingChanges;
 import io.systole.control.past.history.JournalEntry;
 import io.systole.control.past.history.PastCibs;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.io.IOException;
-import java.net.URI;
-
-import io.systole.random.AdvisedShell;
+import io.systole.control.request.execution.OperatedCluster;
 import io.systole.http.ApiServer;
-import io.systole.cli.simulate.AuditCommand;
 import io.systole.http.Authenticator;
-import io.systole.control.cluster.edit.CibValues;
-import io.systole.cib.xml.CibWriter;
-import io.systole.cli.live.ClusterCommands;
-import java.util.Collections;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import java.time.Duration;
-import io.systole.cib.document.Element;
-import io.systole.cli.command.Failure;
+import io.systole.http.Listener;
+import io.systole.http.ServedCluster;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.random.AdvisedShell;
 import io.systole.simulated.Fault;
 import io.systole.simulated.Faults;
-import java.nio.file.Files;
+import io.systole.simulated.SimulatedCluster;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Instant;
-import java.util.List;
-import io.systole.http.Listener;
-import java.util.Map;
-import io.systole.model.NodeName;
-import java.util.Objects;
-import io.systole.control.request.execution.OperatedCluster;
-import java.util.Optional;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import io.systole.control.cluster.workflow.PendingChanges;
-import io.systole.model.Policy;
-import java.io.PrintWriter;
-import io.systole.http.ServedCluster;
-import io.systole.simulated.SimulatedCluster;
-import io.systole.cli.dev.SimulatedClusterTime;
-import java.io.StringWriter;
-import io.systole.model.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import tools.jackson.databind.json.JsonMapper;
+import java.util.function.Consumer;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Types commands at a simulated cluster, and sees what its guests really do.
 final class ClusterUser {
@@ -79,9 +78,16 @@ final class ClusterUser {
     private Duration migrationDelay = Duration.ZERO;
 
     ClusterUser(Element configuration, long seed) {
-        Faults slow = (call, _) -> Optional.<Fault>of(new Fault.Slow(migrationDelay)).filter(_ -> call.is(Task.MIGRATE_TO) && migrationDelay.isPositive());
-        cluster = new SimulatedCluster(configuration, SimulatedCluster.Setup.usual(seed).with(slow));
-        operated = new OperatedCluster(cluster, new SimulatedClusterTime(cluster), ClusterUser::policy);
+        Faults slow =
+                (call, _) ->
+                        Optional.<Fault>of(new Fault.Slow(migrationDelay))
+                                .filter(_ ->
+                                        call.is(Task.MIGRATE_TO) && migrationDelay.isPositive());
+        cluster =
+                new SimulatedCluster(configuration, SimulatedCluster.Setup.usual(seed).with(slow));
+        operated =
+                new OperatedCluster(
+                        cluster, new SimulatedClusterTime(cluster), ClusterUser::policy);
         cluster.startDaemons();
         cluster.powerOn();
     }
@@ -97,7 +103,12 @@ final class ClusterUser {
     /// Types a command of `systole` that works on the running cluster.
     Answer type(String line) {
         List<String> words = List.of(line.split(" "));
-        return run(line, Objects.requireNonNull(ClusterCommands.all(() -> operated).get(words.getFirst()), line).get(), words.subList(1, words.size()));
+        return run(
+                line,
+                Objects.requireNonNull(
+                                ClusterCommands.all(() -> operated).get(words.getFirst()), line)
+                        .get(),
+                words.subList(1, words.size()));
     }
 
     /// Saves the CIB, and audits it.
@@ -105,40 +116,70 @@ final class ClusterUser {
         Path file = Files.createTempFile("systole-audit", ".xml");
         try {
             Files.writeString(file, CibWriter.write(saved()));
-            return run("audit", new AuditCommand().command(), List.of(file.toString(), "-o", "json"));
+            return run(
+                    "audit", new AuditCommand().command(), List.of(file.toString(), "-o", "json"));
         } finally {
             Files.delete(file);
         }
     }
 
     Element saved() {
-        return cluster.document().with("execution-date", Long.toString(cluster.now().getEpochSecond()));
+        return cluster.document()
+                .with("execution-date", Long.toString(cluster.now().getEpochSecond()));
     }
 
     private Answer run(String line, CommandSpec spec, List<String> arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        var command = new CommandLine(spec).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
+        var command =
+                new CommandLine(spec)
+                        .setOut(new PrintWriter(out, true))
+                        .setErr(new PrintWriter(err, true));
         command.setExecutionExceptionHandler((wrong, asked, _) -> {
             if (!(wrong instanceof Failure failure)) throw new AssertionError(line, wrong);
             asked.getErr().println(failure.getMessage());
             return failure.exitCode();
         });
-        var answer = new Answer(command.execute(arguments.toArray(String[]::new)), out.toString(), err.toString());
-        note("%s -> %d%n%s%s".formatted(line, answer.exitCode(), line.endsWith("json") || line.equals("audit") ? "" : answer.out(), answer.err()));
+        var answer =
+                new Answer(
+                        command.execute(arguments.toArray(String[]::new)),
+                        out.toString(),
+                        err.toString());
+        note(
+                "%s -> %d%n%s%s"
+                        .formatted(
+                                line,
+                                answer.exitCode(),
+                                line.endsWith("json") || line.equals("audit") ? "" : answer.out(),
+                                answer.err()));
         return answer;
     }
 
     /// Sends the body to `POST /v1/plan`. The simulated time stands still meanwhile.
     JsonNode post(String body) throws IOException, InterruptedException {
-        var served = new ServedCluster(cluster, cluster::now, ClusterUser::policy, NO_PAST, "judged", Optional::empty, "0");
-        try (var server = ApiServer.start(served, List.of(new Listener.Loopback(0)), Authenticator.REJECT_ALL);
+        var served =
+                new ServedCluster(
+                        cluster,
+                        cluster::now,
+                        ClusterUser::policy,
+                        NO_PAST,
+                        "judged",
+                        Optional::empty,
+                        "0");
+        try (var server =
+                        ApiServer.start(
+                                served,
+                                List.of(new Listener.Loopback(0)),
+                                Authenticator.REJECT_ALL);
                 var client = HttpClient.newHttpClient()) {
             var request =
-                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d/v1/plan".formatted(server.port())))
+                    HttpRequest.newBuilder(
+                                    URI.create(
+                                            "http://127.0.0.1:%d/v1/plan".formatted(server.port())))
                             .header("Content-Type", "application/json")
                             .POST(HttpRequest.BodyPublishers.ofString(body));
-            HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response =
+                    client.send(request.build(), HttpResponse.BodyHandlers.ofString());
             assertEquals(200, response.statusCode(), response.body());
             return JsonMapper.shared().readTree(response.body());
         }
@@ -147,8 +188,13 @@ final class ClusterUser {
     /// Runs a command of Pacemaker's that a fix names, and returns whether it is one that can be run here.
     boolean follow(String command) {
         if (command.startsWith("systole scheduler policy "))
-            return cluster.change(cluster.document(), CibValues.withOption(cluster.document(), "scheduling-policy", "continuity")).isAccepted();
-        if (command.startsWith("systole ")) return type(command.substring("systole ".length()) + " --yes").exitCode() == 0;
+            return cluster.change(
+                            cluster.document(),
+                            CibValues.withOption(
+                                    cluster.document(), "scheduling-policy", "continuity"))
+                    .isAccepted();
+        if (command.startsWith("systole "))
+            return type(command.substring("systole ".length()) + " --yes").exitCode() == 0;
         note(command);
         return new AdvisedShell(cluster.document(), Policy.CONTINUITY)
                 .run(command)
@@ -177,7 +223,10 @@ final class ClusterUser {
         for (int calm = 0; calm < CALM_MINUTES && cluster.now().isBefore(deadline); ) {
             Map<String, Guest> before = guests();
             pass(Duration.ofMinutes(1));
-            boolean isBusy = cluster.hosts().stream().flatMap(it -> it.calls().stream()).anyMatch(it -> !it.call().recurs());
+            boolean isBusy =
+                    cluster.hosts().stream()
+                            .flatMap(it -> it.calls().stream())
+                            .anyMatch(it -> !it.call().recurs());
             calm = before.equals(guests()) && !isBusy ? calm + 1 : 0;
         }
     }
@@ -195,7 +244,10 @@ final class ClusterUser {
         var guests = new TreeMap<String, Guest>();
         for (String vm : cluster.resources().vms()) {
             var counters = cluster.running().counters(vm, cluster.now());
-            guests.put(vm, new Guest(cluster.running().host(vm), counters.migrations(), counters.outages()));
+            guests.put(
+                    vm,
+                    new Guest(
+                            cluster.running().host(vm), counters.migrations(), counters.outages()));
         }
         return guests;
     }

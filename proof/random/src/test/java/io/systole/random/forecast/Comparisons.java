@@ -40,6 +40,7 @@ final class Comparisons {
 
     @Override
     public synchronized String toString() {
-        return "%d of %d fates differ, %d faults; %s".formatted(disagreements, fates, faults.size(), counts);
+        return "%d of %d fates differ, %d faults; %s"
+                .formatted(disagreements, fates, faults.size(), counts);
     }
 }

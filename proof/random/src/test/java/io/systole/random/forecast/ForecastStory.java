@@ -1,30 +1,29 @@
 package io.systole.random.forecast;
 
-import java.io.IOException;
-
-import java.util.ArrayList;
+import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
-import java.util.Collections;
 import io.systole.control.cluster.edit.Drain;
-import java.time.Duration;
-import io.systole.cib.document.Element;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.scheduler.Scheduler;
+import io.systole.simulated.SimulatedHost;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import io.systole.model.NodeName;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import io.systole.model.Policy;
 import java.util.Random;
-import io.systole.scheduler.Scheduler;
-import io.systole.simulated.SimulatedHost;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// One question to one cluster: asks through each interface what a request or a loss would do, does it, and compares. If the plan offers a fix,
@@ -61,12 +60,15 @@ final class ForecastStory {
         if (random.nextInt(3) == 0) disturb();
         if (running().isEmpty()) return;
         Question question = question();
-        Optional<Runnable> goal = !isBusy && random.nextBoolean() ? followFix(question) : Optional.empty();
+        Optional<Runnable> goal =
+                !isBusy && random.nextBoolean() ? followFix(question) : Optional.empty();
         Element saved = user.saved();
         if (compare(question)) goal.ifPresent(Runnable::run);
         if (remarks.isEmpty()) return;
         System.out.printf("%s: %s%n%s%n", name, remarks, user.transcript);
-        Path directory = Files.createDirectories(Path.of(System.getProperty("systole.random.findings", "target/findings")));
+        Path directory =
+                Files.createDirectories(
+                        Path.of(System.getProperty("systole.random.findings", "target/findings")));
         Files.writeString(directory.resolve(name + ".xml"), CibWriter.write(saved));
     }
 
@@ -95,20 +97,41 @@ final class ForecastStory {
         NodeName other = any(hosts());
         var questions = new ArrayList<Question>();
         for (int i = 0; i < 3; i++) {
-            questions.add(new Question("drain %s --partly".formatted(host), "{\"drain\":[\"%s\"]}".formatted(host), List.of()));
-            questions.add(new Question("fence " + host, "{\"lose\":[\"%s\"]}".formatted(host), List.of(host)));
+            questions.add(
+                    new Question(
+                            "drain %s --partly".formatted(host),
+                            "{\"drain\":[\"%s\"]}".formatted(host),
+                            List.of()));
+            questions.add(
+                    new Question(
+                            "fence " + host, "{\"lose\":[\"%s\"]}".formatted(host), List.of(host)));
         }
-        if (!other.equals(host)) questions.add(new Question("", "{\"lose\":[\"%s\",\"%s\"]}".formatted(host, other), List.of(host, other)));
-        questions.add(new Question("migrate %s %s".formatted(vm, other), "{\"migrate\":{\"%s\":\"%s\"}}".formatted(vm, other), List.of()));
+        if (!other.equals(host))
+            questions.add(
+                    new Question(
+                            "",
+                            "{\"lose\":[\"%s\",\"%s\"]}".formatted(host, other),
+                            List.of(host, other)));
+        questions.add(
+                new Question(
+                        "migrate %s %s".formatted(vm, other),
+                        "{\"migrate\":{\"%s\":\"%s\"}}".formatted(vm, other),
+                        List.of()));
         for (String verb : List.of("stop", "restart")) questions.add(ofVm(verb, vm));
-        user.guests().forEach((it, guest) -> {
-            if (guest.host().isEmpty()) questions.add(ofVm("start", it));
-        });
-        for (String it : user.cluster.migrations().keySet()) questions.addAll(Collections.nCopies(2, ofVm("cancel", it)));
+        user.guests()
+                .forEach((it, guest) -> {
+                    if (guest.host().isEmpty()) questions.add(ofVm("start", it));
+                });
+        for (String it : user.cluster.migrations().keySet())
+            questions.addAll(Collections.nCopies(2, ofVm("cancel", it)));
         for (NodeName it : hosts())
             if (Drain.isOn(user.cluster.document(), it))
                 for (boolean stays : List.of(true, true, false, false))
-                    questions.add(new Question("undrain " + it + (stays ? " --stay" : ""), "{\"undrain\":[\"%s\"],\"stay\":%s}".formatted(it, stays), List.of()));
+                    questions.add(
+                            new Question(
+                                    "undrain " + it + (stays ? " --stay" : ""),
+                                    "{\"undrain\":[\"%s\"],\"stay\":%s}".formatted(it, stays),
+                                    List.of()));
         return any(questions);
     }
 
@@ -137,16 +160,25 @@ final class ForecastStory {
                 }
                 user.awaitRest();
                 results.count("fixes");
-                fatesSince(before).forEach((other, fate) -> {
-                    if (!fate.isSafe() && !fix.matches(".*(this (interrupts|stops) [^;(]*\\b%s\\b|and \\d+ more).*".formatted(Pattern.quote(other))))
-                        fault("the fix has interrupted " + other);
-                });
+                fatesSince(before)
+                        .forEach((other, fate) -> {
+                            if (!fate.isSafe()
+                                    && !fix.matches(
+                                            ".*(this (interrupts|stops) [^;(]*\\b%s\\b|and \\d+ more).*"
+                                                    .formatted(Pattern.quote(other))))
+                                fault("the fix has interrupted " + other);
+                        });
                 Map<String, ClusterUser.Guest> fixed = user.guests();
                 return Optional.of(() -> {
                     ClusterUser.Guest end = Objects.requireNonNull(user.guests().get(vm));
                     boolean isReached;
-                    if (kind.equals("blockers")) isReached = end.host().filter(host -> Drain.isOn(user.cluster.document(), host)).isEmpty();
-                    else if (it.hasNonNull("to")) isReached = end.since(Objects.requireNonNull(fixed.get(vm))).isSafe();
+                    if (kind.equals("blockers"))
+                        isReached =
+                                end.host()
+                                        .filter(host -> Drain.isOn(user.cluster.document(), host))
+                                        .isEmpty();
+                    else if (it.hasNonNull("to"))
+                        isReached = end.since(Objects.requireNonNull(fixed.get(vm))).isSafe();
                     else isReached = end.host().isPresent();
                     if (!isReached) fault("the fix has not helped " + vm);
                 });
@@ -166,15 +198,24 @@ final class ForecastStory {
             said.put("plan", Statements.ofText(text.out()));
             said.put("json", Statements.ofReport(data.json()));
         }
-        if (said.isEmpty() || random.nextInt(10) == 0) said.put("api", Statements.ofReport(user.post(question.body())));
+        if (said.isEmpty() || random.nextInt(10) == 0)
+            said.put("api", Statements.ofReport(user.post(question.body())));
         boolean mayLose =
                 question.lost().size() == 1
-                        && user.type("status -o json").json().path("protection").path("mayLose").valueStream().anyMatch(it -> question.lost().getFirst().isSame(it.asString()));
-        Optional<List<String>> audited = !isBusy && random.nextInt(4) == 0 ? audit(question) : Optional.empty();
+                        && user.type("status -o json")
+                                .json()
+                                .path("protection")
+                                .path("mayLose")
+                                .valueStream()
+                                .anyMatch(it -> question.lost().getFirst().isSame(it.asString()));
+        Optional<List<String>> audited =
+                !isBusy && random.nextInt(4) == 0 ? audit(question) : Optional.empty();
 
         Map<String, ClusterUser.Guest> before = user.guests();
         if (!question.lost().isEmpty()) question.lost().forEach(this::lose);
-        else if (user.type(question.command() + " --yes" + (isBusy ? "" : " --no-wait")).err().contains("Nothing has been changed")) return refused();
+        else if (user.type(question.command() + " --yes" + (isBusy ? "" : " --no-wait"))
+                .err()
+                .contains("Nothing has been changed")) return refused();
         user.awaitRest();
         Map<String, Fate> real = fatesSince(before);
         user.note("really: " + real);
@@ -184,29 +225,50 @@ final class ForecastStory {
             real.forEach((vm, fate) -> {
                 Fate expected = fates.getOrDefault(vm, Fate.STAYS);
                 // The text for a fencing names only the outages.
-                boolean agrees = expected == fate || (by.equals("plan") && !question.lost().isEmpty() && expected.isSafe() && fate.isSafe());
+                boolean agrees =
+                        expected == fate
+                                || (by.equals("plan")
+                                        && !question.lost().isEmpty()
+                                        && expected.isSafe()
+                                        && fate.isSafe());
                 judge(by, vm, expected.isSafe(), agrees, expected + ", not " + fate, fate);
             });
         });
         audited.ifPresent(interrupted -> {
             results.count("audit");
-            real.forEach((vm, fate) -> judge("audit", vm, !interrupted.contains(vm), interrupted.contains(vm) != fate.isSafe(), "other than " + fate, fate));
+            real.forEach((vm, fate) ->
+                    judge(
+                            "audit",
+                            vm,
+                            !interrupted.contains(vm),
+                            interrupted.contains(vm) != fate.isSafe(),
+                            "other than " + fate,
+                            fate));
         });
         if (mayLose) results.count("status");
-        if (mayLose && real.containsValue(Fate.ENDS_DOWN)) fault("status says that the host may be lost");
+        if (mayLose && real.containsValue(Fate.ENDS_DOWN))
+            fault("status says that the host may be lost");
         return true;
     }
 
     private Optional<List<String>> audit(Question question) throws IOException {
         String[] words = question.command().split(" ");
         if (!List.of("drain", "fence").contains(words[0])) return Optional.empty();
-        Policy policy = Scheduler.policyOf(CibReader.fromTree(user.cluster.document()), user.cluster.now()).orElse(Policy.CONTINUITY);
-        return Statements.interruptedInAudit(user.audit().json(), words[0].equals("drain") ? "drained" : "lost", new NodeName(words[1]), policy);
+        Policy policy =
+                Scheduler.policyOf(CibReader.fromTree(user.cluster.document()), user.cluster.now())
+                        .orElse(Policy.CONTINUITY);
+        return Statements.interruptedInAudit(
+                user.audit().json(),
+                words[0].equals("drain") ? "drained" : "lost",
+                new NodeName(words[1]),
+                policy);
     }
 
-    private void judge(String by, String vm, boolean isCalledSafe, boolean agrees, String said, Fate real) {
+    private void judge(
+            String by, String vm, boolean isCalledSafe, boolean agrees, String said, Fate real) {
         results.fate(agrees);
-        if (isCalledSafe && !real.isSafe()) fault("%s calls %s safe, but it %s".formatted(by, vm, real));
+        if (isCalledSafe && !real.isSafe())
+            fault("%s calls %s safe, but it %s".formatted(by, vm, real));
         else if (!agrees) remarks.add("%s: %s %s".formatted(by, vm, said));
     }
 
@@ -223,10 +285,11 @@ final class ForecastStory {
     /// Of the VMs that ran then.
     private Map<String, Fate> fatesSince(Map<String, ClusterUser.Guest> before) {
         var fates = new TreeMap<String, Fate>();
-        user.guests().forEach((vm, now) -> {
-            ClusterUser.Guest then = Objects.requireNonNull(before.get(vm));
-            if (then.host().isPresent()) fates.put(vm, now.since(then));
-        });
+        user.guests()
+                .forEach((vm, now) -> {
+                    ClusterUser.Guest then = Objects.requireNonNull(before.get(vm));
+                    if (then.host().isPresent()) fates.put(vm, now.since(then));
+                });
         return fates;
     }
 
@@ -236,7 +299,10 @@ final class ForecastStory {
     }
 
     private List<String> running() {
-        return user.guests().entrySet().stream().filter(it -> it.getValue().host().isPresent()).map(Map.Entry::getKey).toList();
+        return user.guests().entrySet().stream()
+                .filter(it -> it.getValue().host().isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private NodeName hostOf(String vm) {
@@ -244,7 +310,10 @@ final class ForecastStory {
     }
 
     private List<NodeName> hosts() {
-        return user.cluster.hosts().stream().filter(SimulatedHost::isUp).map(SimulatedHost::name).toList();
+        return user.cluster.hosts().stream()
+                .filter(SimulatedHost::isUp)
+                .map(SimulatedHost::name)
+                .toList();
     }
 
     private <T> T any(List<T> choices) {

@@ -1,12 +1,12 @@
 package io.systole.random.forecast;
 
-import java.util.ArrayList;
 import io.systole.cib.document.Element;
-import java.util.stream.IntStream;
+import io.systole.clusters.SmallCluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import io.systole.clusters.SmallCluster;
+import java.util.stream.IntStream;
 
 /// Makes the configuration of a cluster as people have them: with members that can't run VMs, storage on only some hosts, rules by the clock,
 /// two rooms, and little room to spare.
@@ -37,13 +37,17 @@ final class OrdinaryCluster {
         for (String vm : vms) total += addVm(vm, hasCapacities);
         if (hasCapacities) {
             cluster.option("placement-strategy", "balanced");
-            int capacity = Math.max(4, total * random.nextInt(90, 140) / 100 / Math.max(1, hosts.size() - 1));
+            int capacity =
+                    Math.max(
+                            4,
+                            total * random.nextInt(90, 140) / 100 / Math.max(1, hosts.size() - 1));
             hosts.forEach(it -> cluster.capacity(it, "memory", capacity));
         }
         if (random.nextBoolean()) addStorage();
         if (hosts.size() > 2 && oneIn(5))
             vms.forEach(it -> cluster.prefer(it, hosts.getLast(), "-INFINITY"));
-        if (hosts.size() == 4) hosts.forEach(it -> cluster.attribute(it, "site", hosts.indexOf(it) < 2 ? "a" : "b"));
+        if (hosts.size() == 4)
+            hosts.forEach(it -> cluster.attribute(it, "site", hosts.indexOf(it) < 2 ? "a" : "b"));
         for (int i = 1; i < vms.size(); i++) tie(vms.get(i), vms.get(random.nextInt(i)));
         addRulesByTheClock();
         return cluster.document();
@@ -52,7 +56,12 @@ final class OrdinaryCluster {
     /// Now and then it reaches all hosts but one.
     private String fenceDevice() {
         return "<primitive id='fence' class='stonith' type='fence_xvm'>%s</primitive>"
-                .formatted(SmallCluster.parameters("fence", "pcmk_host_list", String.join(" ", oneIn(10) ? hosts.subList(1, hosts.size()) : hosts)));
+                .formatted(
+                        SmallCluster.parameters(
+                                "fence",
+                                "pcmk_host_list",
+                                String.join(
+                                        " ", oneIn(10) ? hosts.subList(1, hosts.size()) : hosts)));
     }
 
     /// Returns its size.
@@ -66,22 +75,41 @@ final class OrdinaryCluster {
                         .formatted(
                                 vm,
                                 SmallCluster.meta(vm, meta.toArray(String[]::new)),
-                                SmallCluster.block("utilization", vm + "-size", hasSize ? Map.of("memory", "" + size) : Map.of())));
-        if (oneIn(3)) cluster.constraint("<rsc_location id='%s-home' rsc='%1$s' node='%s' score='%s'/>".formatted(vm, any(hosts), any(List.of(50, 200))));
+                                SmallCluster.block(
+                                        "utilization",
+                                        vm + "-size",
+                                        hasSize ? Map.of("memory", "" + size) : Map.of())));
+        if (oneIn(3))
+            cluster.constraint(
+                    "<rsc_location id='%s-home' rsc='%1$s' node='%s' score='%s'/>"
+                            .formatted(vm, any(hosts), any(List.of(50, 200))));
         return size;
     }
 
     private void addStorage() {
         int copies = oneIn(3) ? Math.max(2, hosts.size() - 1) : hosts.size();
-        cluster.resource(SmallCluster.cloneOf("storage-clone", SmallCluster.dummy("storage"), "interleave", "true", "clone-max", "" + copies));
+        cluster.resource(
+                SmallCluster.cloneOf(
+                        "storage-clone",
+                        SmallCluster.dummy("storage"),
+                        "interleave",
+                        "true",
+                        "clone-max",
+                        "" + copies));
         for (String vm : vms)
             if (!oneIn(4))
-                cluster.constraint("<rsc_order id='%s-after-storage' first='storage-clone' then='%1$s'/>".formatted(vm))
-                        .constraint("<rsc_colocation id='%s-with-storage' rsc='%1$s' with-rsc='storage-clone' score='INFINITY'/>".formatted(vm));
+                cluster.constraint(
+                                "<rsc_order id='%s-after-storage' first='storage-clone' then='%1$s'/>"
+                                        .formatted(vm))
+                        .constraint(
+                                "<rsc_colocation id='%s-with-storage' rsc='%1$s' with-rsc='storage-clone' score='INFINITY'/>"
+                                        .formatted(vm));
     }
 
     private void tie(String vm, String earlier) {
-        if (oneIn(3)) cluster.constraint("<rsc_order id='%s-then-%s' first='%1$s' then='%2$s'/>".formatted(earlier, vm));
+        if (oneIn(3))
+            cluster.constraint(
+                    "<rsc_order id='%s-then-%s' first='%1$s' then='%2$s'/>".formatted(earlier, vm));
         if (oneIn(6))
             cluster.constraint(
                     "<rsc_colocation id='%s-with-%s' rsc='%1$s' with-rsc='%2$s' score='%s'/>"
@@ -98,7 +126,10 @@ final class OrdinaryCluster {
         cluster.section(
                 "<rsc_defaults>%s<meta_attributes id='defaults' score='1'><nvpair id='stickiness' name='resource-stickiness' value='%s'/></meta_attributes></rsc_defaults>"
                         .formatted(byRule, any(List.of(0, 100, 100, 100))));
-        if (oneIn(6)) cluster.constraint("<rsc_location id='at-times' rsc='%s'>%s</rsc_location>".formatted(any(vms), rule("at-times", "-INFINITY")));
+        if (oneIn(6))
+            cluster.constraint(
+                    "<rsc_location id='at-times' rsc='%s'>%s</rsc_location>"
+                            .formatted(any(vms), rule("at-times", "-INFINITY")));
     }
 
     private String rule(String id, String score) {

@@ -3,19 +3,19 @@ package io.systole.random.forecast;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import java.io.IOException;
 
-import io.systole.cib.xml.CibReader;
 import io.systole.cib.document.Element;
-import java.nio.file.Files;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.nio.file.Path;
-import java.io.PrintWriter;
-import java.util.Random;
+import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import java.util.SplittableRandom;
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,20 +37,23 @@ class TrueForecastsIT {
                     play("story-" + seed, OrdinaryCluster.of(random), random);
                 });
         assertTrueForecasts();
-        for (String kind : List.of("plan", "json", "api", "status", "audit", "fixes", "busy", "degraded"))
+        for (String kind :
+                List.of("plan", "json", "api", "status", "audit", "fixes", "busy", "degraded"))
             assertTrue(results.countOf(kind) > 0, "none of: " + kind);
     }
 
     @Test
     @Tag("full")
     void inTheRecordedConfigurationsWithVms() throws IOException {
-        Path directory = Path.of(System.getProperty("systole.home", "../..")).resolve("../shared/cts/xml");
+        Path directory =
+                Path.of(System.getProperty("systole.home", "../..")).resolve("../shared/cts/xml");
         assumeTrue(Files.isDirectory(directory), "there is no " + directory);
         try (var files = Files.list(directory)) {
             for (Path file : files.sorted().toList()) {
                 String text = Files.readString(file);
                 String name = file.getFileName().toString().replace(".xml", "");
-                if (text.matches("(?s).*type=\"(VirtualDomain|Xen)\".*") && CibReader.read(text, name) instanceof ReadResult.Read(var cib))
+                if (text.matches("(?s).*type=\"(VirtualDomain|Xen)\".*")
+                        && CibReader.read(text, name) instanceof ReadResult.Read(var cib))
                     play(name, cib.root().without("execution-date"), new Random(name.hashCode()));
             }
         }
@@ -60,7 +63,10 @@ class TrueForecastsIT {
     private void play(String name, Element configuration, Random random) {
         try {
             new ForecastStory(name, configuration, random, results).play();
-        } catch (IOException | InterruptedException | RuntimeException | AssertionError unexpected) {
+        } catch (IOException
+                | InterruptedException
+                | RuntimeException
+                | AssertionError unexpected) {
             var trace = new StringWriter();
             unexpected.printStackTrace(new PrintWriter(trace));
             results.fault(name + ": " + trace);

@@ -1,7 +1,5 @@
 package io.systole.random.room;
 
-import io.systole.random.Transitions;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -10,6 +8,7 @@ import io.systole.clusters.SmallCluster;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.random.Transitions;
 import io.systole.random.continuity.Invariants;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;

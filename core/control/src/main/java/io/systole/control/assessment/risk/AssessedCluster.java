@@ -79,7 +79,8 @@ final class AssessedCluster {
     void examine(Fencer fencer, Audit.Workers workers, Optional<Boolean> isEnabled) {
         fencing = HostFencing.of(fencer, snapshot());
         isDaemonEnabled = isEnabled;
-        if (!isTooLargeToAudit()) audit(snapshot().afterRunningWork(), /* comparesPolicies= */ false, workers);
+        if (!isTooLargeToAudit())
+            audit(snapshot().afterRunningWork(), /* comparesPolicies= */ false, workers);
     }
 
     boolean isTooLargeToAudit() {

@@ -72,7 +72,8 @@ public final class Assessment {
     /// Assesses and audits a saved CIB of any size.
     ///
     /// @param comparesPolicies whether the trials are made under the other policy, too
-    public static AuditReport audit(Snapshot saved, boolean comparesPolicies, Audit.Workers workers) {
+    public static AuditReport audit(
+            Snapshot saved, boolean comparesPolicies, Audit.Workers workers) {
         var cluster = new AssessedCluster(ClusterView.ofSaved(saved), /* leftovers= */ List.of());
         cluster.audit(saved, comparesPolicies, workers);
         return new Assessment(cluster).auditReport();

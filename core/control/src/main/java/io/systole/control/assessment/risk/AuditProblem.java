@@ -11,7 +11,6 @@ import io.systole.simulator.remedy.Fix;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// A group of audit findings with one cause, such as the findings for the drain and for the failure of the same host. `audit` and
@@ -112,5 +111,4 @@ public record AuditProblem(List<AuditFinding> findings) {
     public Optional<AuditFinding.Tried> fix() {
         return findings.getFirst().remedy();
     }
-
 }

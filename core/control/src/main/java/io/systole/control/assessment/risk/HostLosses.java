@@ -1,32 +1,23 @@
 package io.systole.control.assessment.risk;
 
-import io.systole.control.guest.migration.AbortForecast;
-
-import io.systole.simulator.forecast.Forecast;
-import io.systole.scheduler.result.outage.InterruptionCause;
-import io.systole.scheduler.result.outage.ResourceImpact.Outage;
-
-import io.systole.cib.document.Element;
-import io.systole.cib.document.TreeEdit;
-import io.systole.cib.status.HistoryEntry;
 import io.systole.control.assessment.status.HostStatus;
 import io.systole.control.assessment.status.PlacedResource;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
-import io.systole.control.cluster.quorum.QuorumLoss;
-import io.systole.control.cluster.quorum.Votes;
 import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.guest.migration.AbortForecast;
 import io.systole.model.NodeName;
-import io.systole.scheduler.Schedule;
+import io.systole.scheduler.result.outage.InterruptionCause;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.EventImpact.Unpromoted;
 import io.systole.simulator.audit.HostScenario;
+import io.systole.simulator.forecast.Forecast;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -117,7 +108,10 @@ final class HostLosses {
 
     private boolean losesQuorum(NodeName host) {
         return snapshot.losesQuorumWith(
-                snapshot.clusterNodes().stream().filter(it -> !it.equals(host) && CibValues.isMember(snapshot.document(), it)).toList());
+                snapshot.clusterNodes().stream()
+                        .filter(it ->
+                                !it.equals(host) && CibValues.isMember(snapshot.document(), it))
+                        .toList());
     }
 
     /// Compares the memory of the host's VMs with what is free on all other hosts, unless declared capacities decide.
@@ -157,17 +151,31 @@ final class HostLosses {
         lost.remove(host.value()); // The connection to a remote node.
         List<String> down =
                 running.stream().map(PlacedResource::id).filter(lost::contains).toList();
-        if (!down.isEmpty()) harms.add(new HostLoss.StayDown(host, down, displaced(outages).containsAll(down)));
-        if (!forecast.overfills().isEmpty()) harms.add(new HostLoss.LacksMemory(host, forecast.overfills()));
-        List<String> promoted = cluster.observed().configured().promotable().isEmpty() ? List.of() : cluster.plan().promoted();
-        var unpromoted = Unpromoted.among(promoted, forecast).stream().map(Unpromoted::resource).toList();
+        if (!down.isEmpty())
+            harms.add(new HostLoss.StayDown(host, down, displaced(outages).containsAll(down)));
+        if (!forecast.overfills().isEmpty())
+            harms.add(new HostLoss.LacksMemory(host, forecast.overfills()));
+        List<String> promoted =
+                cluster.observed().configured().promotable().isEmpty()
+                        ? List.of()
+                        : cluster.plan().promoted();
+        var unpromoted =
+                Unpromoted.among(promoted, forecast).stream().map(Unpromoted::resource).toList();
         if (!unpromoted.isEmpty()) harms.add(new HostLoss.NoPrimary(host, unpromoted));
-        if (!isHarmful(host)) (forecast.rest() instanceof Forecast.Rest.Reached ? survived : untried).add(host);
+        if (!isHarmful(host))
+            (forecast.rest() instanceof Forecast.Rest.Reached ? survived : untried).add(host);
     }
 
     /// Returns the resources that are stopped to make way for more important ones, and the resources that stop with them.
     private static List<String> displaced(List<Outage> outages) {
-        var roots = outages.stream().filter(it -> it.kind() == InterruptionCause.DISPLACED).map(Outage::resource).toList();
-        return outages.stream().filter(it -> roots.contains(it.root().resource())).map(Outage::resource).toList();
+        var roots =
+                outages.stream()
+                        .filter(it -> it.kind() == InterruptionCause.DISPLACED)
+                        .map(Outage::resource)
+                        .toList();
+        return outages.stream()
+                .filter(it -> roots.contains(it.root().resource()))
+                .map(Outage::resource)
+                .toList();
     }
 }

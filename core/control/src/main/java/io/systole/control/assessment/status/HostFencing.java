@@ -10,7 +10,6 @@ import io.systole.control.cluster.view.FenceDevices;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.placement.observe.PrimitiveState;
-import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -215,8 +214,7 @@ public record HostFencing(
                                         .formatted(it.task(), device, it.node(), it.words()),
                                 "Check the address and password of " + device,
                                 NextStep.checked(() ->
-                                        snapshot.advisor()
-                                                .confirm(all -> all.cleanUp(device)))));
+                                        snapshot.advisor().confirm(all -> all.cleanUp(device)))));
     }
 
     /// Returns the problem if no other host that is online may use the device to fence this host.

@@ -64,7 +64,11 @@ public record Votes(
         boolean hasDevice = hosts.stream().allMatch(Voter::hasDevice);
         List<Voter> voters =
                 members.stream()
-                        .map(host -> hosts.stream().filter(it -> it.host().equals(host)).findFirst().orElse(new Voter(host, /* votes= */ 1, hasDevice)))
+                        .map(host ->
+                                hosts.stream()
+                                        .filter(it -> it.host().equals(host))
+                                        .findFirst()
+                                        .orElse(new Voter(host, /* votes= */ 1, hasDevice)))
                         .toList();
         return new Votes(voters, device, expected, needed, waitForAll, tieBreaker);
     }

@@ -1,15 +1,15 @@
 package io.systole.control.cluster.view;
 
-import java.util.ArrayList;
-import java.util.function.BiPredicate;
 import io.systole.cib.Cib;
-import io.systole.control.cluster.edit.CibValues;
 import io.systole.cib.document.Element;
-import java.util.List;
-import io.systole.simulator.Modification;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.NodeName;
-import org.jspecify.annotations.Nullable;
+import io.systole.simulator.Modification;
 import io.systole.simulator.forecast.Surroundings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /// The votes and the fence devices of a [Snapshot], for its forecasts.
 final class ClusterSurroundings implements Surroundings {
@@ -24,7 +24,10 @@ final class ClusterSurroundings implements Surroundings {
 
     @Override
     public List<Modification> reactionTo(Cib cib) {
-        List<NodeName> members = origin.clusterNodes().stream().filter(it -> CibValues.isMember(cib.root(), it)).toList();
+        List<NodeName> members =
+                origin.clusterNodes().stream()
+                        .filter(it -> CibValues.isMember(cib.root(), it))
+                        .toList();
         if (!cib.hasQuorum() || !origin.losesQuorumWith(members)) return List.of();
         var events = new ArrayList<Modification>(List.of(new Modification.Quorum("false")));
         if (origin.quorumLoss().takesHostsDown())
@@ -38,7 +41,10 @@ final class ClusterSurroundings implements Surroundings {
         Element document = cib.root();
         if (origin.fencing(host).filter(it -> !it.worked()).isPresent()) return false;
         if (FenceDevices.hasImplicitWatchdog(document)) return true;
-        List<NodeName> fencers = origin.clusterNodes().stream().filter(it -> CibValues.isOnline(document, it)).toList();
+        List<NodeName> fencers =
+                origin.clusterNodes().stream()
+                        .filter(it -> CibValues.isOnline(document, it))
+                        .toList();
         List<String> usable =
                 FenceDevices.reaching(document, host).stream()
                         .filter(device -> fencers.stream().anyMatch(it -> !isBanned(device, it)))
@@ -55,7 +61,8 @@ final class ClusterSurroundings implements Surroundings {
     /// Two hosts keep the quorum after a loss only with `two_node` or a quorum device.
     @Override
     public boolean quorumOutlastsLoss() {
-        return origin.clusterNodes().size() != 2 || origin.votes().filter(it -> it.isTwoNode() || it.device() > 0).isPresent();
+        return origin.clusterNodes().size() != 2
+                || origin.votes().filter(it -> it.isTwoNode() || it.device() > 0).isPresent();
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.systole.control.cluster.view;
 
-import io.systole.simulator.forecast.Forecast;
-
 import io.systole.cib.document.Element;
 import io.systole.cib.status.CutOffNote;
 import io.systole.cib.status.ForeignGuest;
@@ -23,6 +21,7 @@ import io.systole.scheduler.facts.migrationhistory.MigrationState;
 import io.systole.scheduler.facts.migrationhistory.UncertainVm;
 import io.systole.scheduler.placement.observe.PrimitiveState;
 import io.systole.scheduler.result.outage.HeldResource;
+import io.systole.simulator.forecast.Forecast;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
@@ -68,7 +67,8 @@ public record ClusterView(
         return of(snapshot, plan -> advisedStays(snapshot, plan));
     }
 
-    private static List<AdvisedAnswer<HeldResource>> advisedStays(Snapshot snapshot, Schedule plan) {
+    private static List<AdvisedAnswer<HeldResource>> advisedStays(
+            Snapshot snapshot, Schedule plan) {
         return plan.heldResources().isEmpty() && plan.unmanagedOnDrainedNodes().isEmpty()
                 ? List.of()
                 : Advisor.of(snapshot.forecast(plan)).stays();
@@ -149,7 +149,8 @@ public record ClusterView(
 
     /// Returns the view of the state in which a forecast of the cluster ends, without remedies.
     public static ClusterView atRest(Snapshot cluster, Forecast forecast) {
-        return simulated(cluster.at(forecast.last()), forecast.last(), staysWithoutAdvice(forecast.last()));
+        return simulated(
+                cluster.at(forecast.last()), forecast.last(), staysWithoutAdvice(forecast.last()));
     }
 
     /// Like [#atRest(Snapshot, Forecast)] for the advisor's forecast, with its remedies.
@@ -160,7 +161,8 @@ public record ClusterView(
 
     /// In a real cluster, the scheduler deletes the histories of finished migrations when it is idle, and [#of(Snapshot)] counts that as
     /// work. A simulation keeps those histories, so this view does not.
-    private static ClusterView simulated(Snapshot snapshot, Schedule schedule, List<AdvisedAnswer<HeldResource>> stays) {
+    private static ClusterView simulated(
+            Snapshot snapshot, Schedule schedule, List<AdvisedAnswer<HeldResource>> stays) {
         return new ClusterView(
                 snapshot,
                 !schedule.graph().hasWork(),

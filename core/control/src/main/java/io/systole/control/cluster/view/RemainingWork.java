@@ -1,7 +1,5 @@
 package io.systole.control.cluster.view;
 
-import java.util.Iterator;
-
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
@@ -15,6 +13,7 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.placement.observe.PrimitiveState;
 import io.systole.transition.Step;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

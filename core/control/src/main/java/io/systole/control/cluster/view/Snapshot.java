@@ -1,9 +1,5 @@
 package io.systole.control.cluster.view;
 
-import io.systole.simulator.forecast.Forecast;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-
 import io.systole.cib.Cib;
 import io.systole.cib.config.Sbd;
 import io.systole.cib.document.Element;
@@ -36,6 +32,7 @@ import io.systole.scheduler.placement.observe.Observation;
 import io.systole.simulator.Modification;
 import io.systole.simulator.NodeStateEditor;
 import io.systole.simulator.Simulation;
+import io.systole.simulator.forecast.Forecast;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
 import java.time.Instant;
@@ -46,6 +43,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster at one moment: its CIB, the time and the hosts' reports. It runs the scheduler on them, and derives simulated
@@ -175,11 +174,20 @@ public final class Snapshot {
 
     /// Whether these members would lose the quorum, and heed that. Without a report of the votes each host has one, and two hosts have `two_node`.
     public boolean losesQuorumWith(List<NodeName> members) {
-        List<NodeName> present = clusterNodes().stream().filter(it -> CibValues.isMember(document, it)).toList();
+        List<NodeName> present =
+                clusterNodes().stream().filter(it -> CibValues.isMember(document, it)).toList();
         if (members.containsAll(present)) return false;
         Votes known = votes().orElseGet(() -> Votes.oneEach(present, clusterNodes().size()));
         // Corosync may count members that the CIB does not know.
-        Votes left = known.of(Stream.concat(members.stream(), known.hosts().stream().map(Votes.Voter::host).filter(it -> !present.contains(it))).distinct().toList());
+        Votes left =
+                known.of(
+                        Stream.concat(
+                                        members.stream(),
+                                        known.hosts().stream()
+                                                .map(Votes.Voter::host)
+                                                .filter(it -> !present.contains(it)))
+                                .distinct()
+                                .toList());
         // Assumed votes don't show two_node: two hosts may have a quorum device instead.
         if (votes().isPresent() && quorumLoss().resetsDespiteQuorum(left)) return true;
         // A tie counts as unknown.
@@ -189,7 +197,10 @@ public final class Snapshot {
     /// Returns what the cluster does from now on. Nothing is planned before the forecast is read.
     public Forecast forecast() {
         // Only a saved CIB may have masked secrets.
-        return Forecast.of(new Schedule.Input(cib(), now, policy(), !isSaved), this::observe, new ClusterSurroundings(this, beforePlan));
+        return Forecast.of(
+                new Schedule.Input(cib(), now, policy(), !isSaved),
+                this::observe,
+                new ClusterSurroundings(this, beforePlan));
     }
 
     /// Returns the forecast that begins with a plan for this cluster, or for a later state of it.
@@ -229,7 +240,9 @@ public final class Snapshot {
     public Snapshot at(Schedule plan) {
         Schedule.Input input = plan.input();
         if (input.cib() == cib() && input.now().equals(now)) return this;
-        var later = new Snapshot(input.cib().root(), input.now(), choice, reports).watchedBy(beforePlan);
+        var later =
+                new Snapshot(input.cib().root(), input.now(), choice, reports)
+                        .watchedBy(beforePlan);
         later.cib = input.cib();
         later.isSaved = isSaved;
         return later;
@@ -285,8 +298,7 @@ public final class Snapshot {
     /// Returns the clean-up of these resources, if it may be advised.
     public synchronized Optional<Fix> cleanUp(List<String> resources) {
         return cleanUps.computeIfAbsent(
-                resources,
-                _ -> advisor().confirm(it -> resources.stream().flatMap(it::cleanUp)));
+                resources, _ -> advisor().confirm(it -> resources.stream().flatMap(it::cleanUp)));
     }
 
     /// Returns a copy in which the host has this transient attribute.

@@ -1,7 +1,6 @@
 package io.systole.control.cluster.workflow;
 
 import io.systole.cib.config.RequestedLocation;
-
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.LocationRule;

@@ -1,11 +1,5 @@
 package io.systole.control.guest.migration;
 
-import io.systole.simulator.forecast.Forecast;
-import io.systole.model.NodeName;
-import io.systole.scheduler.placement.observe.RunningMigration;
-import io.systole.control.cluster.view.Snapshot;
-import java.util.stream.Stream;
-
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.HistoryEntry;
@@ -14,15 +8,20 @@ import io.systole.cib.status.RecordedPresence;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.cib.status.TransitionKey;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.facts.migrationhistory.HiddenOperation;
+import io.systole.scheduler.placement.observe.RunningMigration;
+import io.systole.simulator.forecast.Forecast;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Predicts the CIB after the running migrations have been aborted and the hosts probed, for [BlockedWork].
@@ -117,20 +116,30 @@ public final class AbortForecast {
     /// Returns the running migrations that `systoled` can abort. It does so if they are cancelled, or would keep a fencing waiting.
     public static Stream<RunningMigration> abortable(Snapshot cluster) {
         return AbortPolicy.candidates(cluster).stream()
-                .filter(it -> AbortPolicy.obstacle(it, cluster).isEmpty() && cluster.reports().prechecks().boot(it.source()).isPresent());
+                .filter(it ->
+                        AbortPolicy.obstacle(it, cluster).isEmpty()
+                                && cluster.reports().prechecks().boot(it.source()).isPresent());
     }
 
     /// Returns the CIB in which the running migrations of these VMs have been aborted.
     public static Element aborted(Element document, List<String> vms) {
         return vms.isEmpty()
                 ? document
-                : document.changingChild("status", status -> TreeEdit.each(status, it -> it.is("lrm_resource") && vms.contains(it.id()), AbortForecast::atRest));
+                : document.changingChild(
+                        "status",
+                        status ->
+                                TreeEdit.each(
+                                        status,
+                                        it -> it.is("lrm_resource") && vms.contains(it.id()),
+                                        AbortForecast::atRest));
     }
 
     /// Returns the forecast for the loss of these hosts.
     public static Forecast withLost(Snapshot cluster, List<NodeName> lost) {
         List<String> vms = abortable(cluster).map(RunningMigration::resource).toList();
-        return (vms.isEmpty() ? cluster : cluster.with(aborted(cluster.document(), vms))).forecast().withLost(lost);
+        return (vms.isEmpty() ? cluster : cluster.with(aborted(cluster.document(), vms)))
+                .forecast()
+                .withLost(lost);
     }
 
     /// Replaces a running `migrate_to` by a recurring monitor that has found the VM. A probe would not do: the entry has the

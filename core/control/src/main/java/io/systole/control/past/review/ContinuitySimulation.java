@@ -1,17 +1,16 @@
 package io.systole.control.past.review;
 
-import io.systole.simulator.forecast.Forecast;
-import io.systole.control.cluster.view.Snapshot;
-
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.xml.CibReader;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.past.review.ContinuityOutcome.Assumption;
 import io.systole.control.past.review.ContinuityOutcome.Verdict;
 import io.systole.model.InstanceName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
+import io.systole.simulator.forecast.Forecast;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -73,8 +72,13 @@ final class ContinuitySimulation {
 
     private Result simulate(Cib cib) {
         var interrupted = new HashSet<String>();
-        Forecast forecast = Snapshot.ofSaved(cib, input.now(), Policy.CONTINUITY).forecast().from(input.with(cib));
-        forecast.impact().outages().forEach(it -> interrupted.add(InstanceName.base(it.resource())));
+        Forecast forecast =
+                Snapshot.ofSaved(cib, input.now(), Policy.CONTINUITY)
+                        .forecast()
+                        .from(input.with(cib));
+        forecast.impact()
+                .outages()
+                .forEach(it -> interrupted.add(InstanceName.base(it.resource())));
         var held = new HashSet<String>();
         forecast.last().heldResources().forEach(it -> held.add(it.resource()));
         return new Result(interrupted, held);

@@ -294,8 +294,7 @@ final class BalancePlanner {
         String vm = move.vm().resource();
         String movable = movable(vm);
         MoveTrial simulation = simulate(Map.of(movable, move.target()));
-        if (simulation.interrupts())
-            return reject(move, BalanceObstacle.INTERRUPTS);
+        if (simulation.interrupts()) return reject(move, BalanceObstacle.INTERRUPTS);
         if (!simulation.migrates(vm, move.target()))
             return reject(move, BalanceObstacle.NOT_ALLOWED);
         if (simulation.failsPrecheck()) return reject(move, BalanceObstacle.FAILS_CHECK);

@@ -1,23 +1,24 @@
 package io.systole.control.request.balance;
 
-import io.systole.control.cluster.view.ClusterView;
-import io.systole.cib.status.CutOffNote;
 import io.systole.cib.document.Element;
+import io.systole.cib.status.CutOffNote;
+import io.systole.control.cluster.edit.MigrationRule;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.scheduler.result.outage.ResourceImpact;
 import io.systole.simulator.forecast.Forecast;
 import java.util.List;
 import java.util.Map;
-import io.systole.control.cluster.edit.MigrationRule;
-import io.systole.model.NodeName;
-import io.systole.scheduler.result.outage.ResourceImpact;
-import io.systole.control.cluster.edit.ResourceSettings;
-import io.systole.control.cluster.view.Snapshot;
 
 /// The forecast for requests to migrate. [BalancePlanner] tests its moves with it.
 record MoveTrial(Snapshot requested, Forecast forecast) {
     /// @param moves the target of each VM or group
     static MoveTrial of(Snapshot cluster, Map<String, NodeName> moves) {
         Element document = cluster.document();
-        for (var move : moves.entrySet()) document = MigrationRule.begin(document, move.getKey(), move.getValue(), cluster.now());
+        for (var move : moves.entrySet())
+            document = MigrationRule.begin(document, move.getKey(), move.getValue(), cluster.now());
         Snapshot requested = cluster.with(document);
         return new MoveTrial(requested, requested.forecast());
     }
@@ -37,13 +38,21 @@ record MoveTrial(Snapshot requested, Forecast forecast) {
 
     /// Whether nothing moves when the requests have ended.
     boolean lasts() {
-        return forecast.rest() instanceof Forecast.Rest.Reached && forecast.impact().live().equals(live());
+        return forecast.rest() instanceof Forecast.Rest.Reached
+                && forecast.impact().live().equals(live());
     }
 
     boolean failsPrecheck() {
-        return requested.reports().prechecks().problems().stream().anyMatch(it -> it.blocks() && migrates(it.resource(), it.host()))
+        return requested.reports().prechecks().problems().stream()
+                        .anyMatch(it -> it.blocks() && migrates(it.resource(), it.host()))
                 || live().stream()
-                        .anyMatch(it -> ResourceSettings.value(requested.document(), it.resource(), CutOffNote.NETWORK_LOST).filter(it.to()::isSame).isPresent());
+                        .anyMatch(it ->
+                                ResourceSettings.value(
+                                                requested.document(),
+                                                it.resource(),
+                                                CutOffNote.NETWORK_LOST)
+                                        .filter(it.to()::isSame)
+                                        .isPresent());
     }
 
     ClusterView afterwards() {

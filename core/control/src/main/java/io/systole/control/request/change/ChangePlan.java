@@ -1,15 +1,9 @@
 package io.systole.control.request.change;
 
 import io.systole.cib.Cib;
-import io.systole.cib.xml.CibReader;
-
-import io.systole.control.guest.migration.AbortForecast;
-import io.systole.simulator.remedy.Advisor;
-import io.systole.simulator.forecast.Forecast;
-import java.util.function.UnaryOperator;
-
 import io.systole.cib.document.Element;
 import io.systole.cib.status.ClusterShutdown;
+import io.systole.cib.xml.CibReader;
 import io.systole.control.assessment.risk.Assessment;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
@@ -22,6 +16,7 @@ import io.systole.control.cluster.report.MissedPrecheck;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.ForcedMigrations;
+import io.systole.control.guest.migration.AbortForecast;
 import io.systole.control.guest.migration.AbortPolicy;
 import io.systole.control.guest.migration.PrecheckPolicy;
 import io.systole.model.InstanceName;
@@ -36,6 +31,8 @@ import io.systole.scheduler.result.outage.HeldResource;
 import io.systole.scheduler.result.outage.ImpactReport;
 import io.systole.scheduler.result.outage.ResourceImpact.Live;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
+import io.systole.simulator.forecast.Forecast;
+import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The effects of a [Request], computed before the cluster is changed. The command line and the API use them to refuse the request,
@@ -54,7 +52,8 @@ import java.util.stream.Stream;
 /// @param advisor has the forecast with the change, and finds its fixes
 /// @param due     the forecast without the change
 /// @param impact  what moves and what is interrupted until the cluster is at rest
-public record ChangePlan(Snapshot before, Element changed, Advisor advisor, Forecast due, ImpactReport impact) {
+public record ChangePlan(
+        Snapshot before, Element changed, Advisor advisor, Forecast due, ImpactReport impact) {
     /// The overall effect of the change, in order of severity.
     public enum Verdict {
         NOTHING,
@@ -96,7 +95,12 @@ public record ChangePlan(Snapshot before, Element changed, Advisor advisor, Fore
     }
 
     private static ChangePlan of(Snapshot before, Request request, Element changed) {
-        return of(before, List.of(request), changed, /* lost= */ List.of(), /* failingMigrations= */ List.of());
+        return of(
+                before,
+                List.of(request),
+                changed,
+                /* lost= */ List.of(),
+                /* failingMigrations= */ List.of());
     }
 
     /// Makes the forecast for a changed CIB. It begins when `systoled` has aborted the migrations that are cancelled, and when the running
@@ -104,17 +108,30 @@ public record ChangePlan(Snapshot before, Element changed, Advisor advisor, Fore
     ///
     /// @param requests those that have changed it
     /// @param lost     hosts that are supposed to be lost at the same time
-    public static ChangePlan of(Snapshot before, List<Request> requests, Element changed, List<NodeName> lost, List<String> failingMigrations) {
+    public static ChangePlan of(
+            Snapshot before,
+            List<Request> requests,
+            Element changed,
+            List<NodeName> lost,
+            List<String> failingMigrations) {
         Snapshot requested = before.with(changed);
         List<String> aborted =
-                AbortForecast.abortable(before).filter(it -> !lost.isEmpty() || AbortPolicy.isCancelled(it, requested)).map(RunningMigration::resource).toList();
+                AbortForecast.abortable(before)
+                        .filter(it -> !lost.isEmpty() || AbortPolicy.isCancelled(it, requested))
+                        .map(RunningMigration::resource)
+                        .toList();
         Snapshot start = before.with(AbortForecast.aborted(changed, aborted));
         // A loss does not wait for running work.
-        Forecast forecast = (lost.isEmpty() ? start.afterRunningWork() : start).forecast().withLost(lost).withFailingMigrations(failingMigrations);
+        Forecast forecast =
+                (lost.isEmpty() ? start.afterRunningWork() : start)
+                        .forecast()
+                        .withLost(lost)
+                        .withFailingMigrations(failingMigrations);
         ImpactReport impact = forecast.impact();
         var stays = new ArrayList<>(impact.stays());
         for (Request request : requests) {
-            if (request.stopped().isPresent()) impact = RequestedStop.of(changed, request.stopped().get(), impact);
+            if (request.stopped().isPresent())
+                impact = RequestedStop.of(changed, request.stopped().get(), impact);
             stays.addAll(awaitingRetry(before, request, impact).toList());
         }
         // A VM that is to stay is no obstacle.
@@ -126,7 +143,12 @@ public record ChangePlan(Snapshot before, Element changed, Advisor advisor, Fore
                     Cib cib = CibReader.fromTree(Request.allIn(later, requests), later.cib());
                     return fixed.from(fixed.start().with(cib)).withLost(lost);
                 };
-        return new ChangePlan(before, changed, Advisor.of(due).forWhatIf(forecast, again), due, new ImpactReport(impact.impacts(), stays, impact.doubts()));
+        return new ChangePlan(
+                before,
+                changed,
+                Advisor.of(due).forWhatIf(forecast, again),
+                due,
+                new ImpactReport(impact.impacts(), stays, impact.doubts()));
     }
 
     public Forecast forecast() {
@@ -370,8 +392,13 @@ public record ChangePlan(Snapshot before, Element changed, Advisor advisor, Fore
         var starts = new LinkedHashMap<String, NodeName>();
         for (Forecast.Transition transition : forecast.transitions())
             for (ResourceChange it : transition.plan().explanation().summary().changes())
-                if (it.verb() == ResourceChange.Verb.START && !it.blocked() && uncloned.contains(it.resource()))
-                    it.to().filter(host -> transition.execution().hasChanged(it.resource(), List.of(host))).ifPresent(host -> starts.put(it.resource(), host));
+                if (it.verb() == ResourceChange.Verb.START
+                        && !it.blocked()
+                        && uncloned.contains(it.resource()))
+                    it.to()
+                            .filter(host ->
+                                    transition.execution().hasChanged(it.resource(), List.of(host)))
+                            .ifPresent(host -> starts.put(it.resource(), host));
         forecast.impact().outages().forEach(it -> starts.remove(it.resource()));
         return starts;
     }

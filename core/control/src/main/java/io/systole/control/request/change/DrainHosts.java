@@ -1,7 +1,5 @@
 package io.systole.control.request.change;
 
-import java.util.Map;
-
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.report.MigrationProblem;
@@ -16,6 +14,7 @@ import io.systole.scheduler.facts.storage.Replication;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,13 +54,17 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         if (!copies.isEmpty()) return Optional.of(new RequestRefusal.LastCopy(copies.getFirst()));
         return blocked(ClusterView.atRest(plan.before(), plan.forecast())).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new RequestRefusal.HostsBlocked(() -> blocked(ClusterView.atRest(plan.before(), plan.advisor()))));
+                : Optional.of(
+                        new RequestRefusal.HostsBlocked(
+                                () -> blocked(ClusterView.atRest(plan.before(), plan.advisor()))));
     }
 
     private Map<NodeName, HostState.Blocked> blocked(ClusterView atRest) {
         var blocked = new LinkedHashMap<NodeName, HostState.Blocked>();
         for (NodeName host : hosts)
-            if (atRest.host(host) instanceof HostState.Blocked it && !it.awaitsRetry() && !it.awaitsMigration()) blocked.put(host, it);
+            if (atRest.host(host) instanceof HostState.Blocked it
+                    && !it.awaitsRetry()
+                    && !it.awaitsMigration()) blocked.put(host, it);
         return blocked;
     }
 

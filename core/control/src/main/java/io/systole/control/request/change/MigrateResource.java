@@ -110,8 +110,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                 impact.live().stream()
                         .anyMatch(live ->
                                 parts.contains(live.resource()) && live.to().equals(target));
-        if (arrivesLive)
-            return RefusalReasons.whyNotStaying(plan, resource, target);
+        if (arrivesLive) return RefusalReasons.whyNotStaying(plan, resource, target);
         // The resource does not move. A pinned resource gets no rule, so the request is not even
         // under way in the changed CIB. The present cluster then explains why.
         if (!MigrationRule.isUnderWay(plan.changed(), resource))

@@ -1,25 +1,23 @@
 package io.systole.control.request.change;
 
 import io.systole.cib.document.Element;
-import java.util.function.Predicate;
-import io.systole.control.cluster.workflow.Restart;
-import io.systole.scheduler.Schedule;
-
 import io.systole.control.assessment.why.Answers;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.MigrationRule;
 import io.systole.control.cluster.edit.NameLookup;
 import io.systole.control.cluster.report.MigrationProblem;
 import io.systole.control.cluster.view.OperatorReasonText;
-import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.Restart;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.explain.WhyNot;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The reasons for refusing a request that several kinds of [Request] share.
@@ -61,13 +59,22 @@ final class RefusalReasons {
     static Optional<RequestRefusal> whyNotStartedOn(
             ChangePlan plan, String resource, NodeName host) {
         return reasonsAgainst(plan, it -> !Restart.isStopping(it, resource), resource, host)
-                .<RequestRefusal>map(it -> new RequestRefusal.Explained(Answers.whyNot(Optional.of(it), OperatorReasonText.of(plan.before()))))
+                .<RequestRefusal>map(it ->
+                        new RequestRefusal.Explained(
+                                Answers.whyNot(
+                                        Optional.of(it), OperatorReasonText.of(plan.before()))))
                 .or(() -> whyNotStaying(plan, resource, host));
     }
 
     /// Returns why a moved resource would leave its new host as soon as the move's temporary location rule is removed.
     static Optional<RequestRefusal> whyNotStaying(ChangePlan plan, String resource, NodeName host) {
-        return reasonsAgainst(plan, it -> !MigrationRule.isUnderWay(it, resource) && !Restart.isStopping(it, resource), resource, host)
+        return reasonsAgainst(
+                        plan,
+                        it ->
+                                !MigrationRule.isUnderWay(it, resource)
+                                        && !Restart.isStopping(it, resource),
+                        resource,
+                        host)
                 .map(answer ->
                         "It would move back immediately: "
                                 + String.join(
@@ -82,8 +89,14 @@ final class RefusalReasons {
     }
 
     /// Returns the reasons if the resource would not run on the host, by the first plan of the forecast whose CIB passes the test.
-    private static Optional<AdvisedAnswer<WhyNot>> reasonsAgainst(ChangePlan plan, Predicate<Element> when, String resource, NodeName host) {
-        Schedule then = plan.forecast().plans().filter(it -> when.test(it.input().cib().root())).findFirst().orElseGet(plan.forecast()::last);
+    private static Optional<AdvisedAnswer<WhyNot>> reasonsAgainst(
+            ChangePlan plan, Predicate<Element> when, String resource, NodeName host) {
+        Schedule then =
+                plan.forecast()
+                        .plans()
+                        .filter(it -> when.test(it.input().cib().root()))
+                        .findFirst()
+                        .orElseGet(plan.forecast()::last);
         return Advisor.of(plan.before().forecast(then))
                 .whyNot(NameLookup.parts(plan.changed(), resource).getFirst(), host)
                 .filter(answer -> !answer.answer().verdict().isThere());

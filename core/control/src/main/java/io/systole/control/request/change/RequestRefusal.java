@@ -1,7 +1,5 @@
 package io.systole.control.request.change;
 
-import java.util.function.Supplier;
-
 import io.systole.control.assessment.why.Answers;
 import io.systole.control.cluster.quorum.ShutdownSafety;
 import io.systole.control.cluster.view.HostState;
@@ -9,6 +7,7 @@ import io.systole.model.NodeName;
 import io.systole.scheduler.facts.storage.Replication;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The reason why a [Request] would not work, or would do harm. `RefusalText` words it.
 public sealed interface RequestRefusal {
@@ -19,7 +18,8 @@ public sealed interface RequestRefusal {
     record Explained(Answers answers) implements RequestRefusal {}
 
     /// @param hosts searches the remedies, so call it only to show them
-    record HostsBlocked(Supplier<Map<NodeName, HostState.Blocked>> hosts) implements RequestRefusal {}
+    record HostsBlocked(Supplier<Map<NodeName, HostState.Blocked>> hosts)
+            implements RequestRefusal {}
 
     /// The drained hosts have the last current copy of some storage.
     record LastCopy(Replication copy) implements RequestRefusal {}

@@ -10,7 +10,6 @@ import io.systole.control.cluster.workflow.RunOptions;
 import io.systole.control.request.change.ChangePlan;
 import io.systole.control.request.plan.RunPlan;
 import io.systole.model.NodeName;
-import io.systole.scheduler.Schedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -111,7 +110,12 @@ public final class MaintenanceRequests {
     /// Returns what the action would do, ignoring the later hosts of the run.
     public ChangePlan plan(Action action) {
         Snapshot now = cluster.snapshot();
-        return ChangePlan.of(now, /* requests= */ List.of(), action.applyTo(now), /* lost= */ List.of(), /* failingMigrations= */ List.of());
+        return ChangePlan.of(
+                now,
+                /* requests= */ List.of(),
+                action.applyTo(now),
+                /* lost= */ List.of(),
+                /* failingMigrations= */ List.of());
     }
 
     /// Resumes the run. This is refused if the run waits for the operator's consent to an interruption.

@@ -3,7 +3,6 @@ package io.systole.control.request.plan;
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
-import io.systole.control.cluster.edit.MigrationRule;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.MaintenanceRun;
 import io.systole.control.cluster.workflow.RunOptions;
@@ -63,7 +62,10 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         NodeName host = current.get();
         Snapshot back =
                 CibValues.isOnline(cluster.document(), host) ? cluster : cluster.withJoined(host);
-        return of(afterTurn(refill(back.afterRunningWork().atRest(), host), host, hosts), hosts, isForced);
+        return of(
+                afterTurn(refill(back.afterRunningWork().atRest(), host), host, hosts),
+                hosts,
+                isForced);
     }
 
     /// Plans the undrain of a host, from the state in which its drain is complete.

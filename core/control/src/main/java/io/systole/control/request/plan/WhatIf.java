@@ -1,12 +1,9 @@
 package io.systole.control.request.plan;
 
-import io.systole.control.request.change.ChangePlan;
-
-import io.systole.cib.document.Element;
 import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.request.change.ChangePlan;
 import io.systole.control.request.change.Request;
 import io.systole.model.NodeName;
-import java.util.Collection;
 import java.util.List;
 
 /// A set of requests and failures that are only simulated. `PlanReport.of` computes what would follow.
@@ -21,6 +18,7 @@ public record WhatIf(List<Request> requests, List<NodeName> lost, List<String> f
     }
 
     public ChangePlan planIn(Snapshot cluster) {
-        return ChangePlan.of(cluster, requests, Request.allIn(cluster, requests), lost, failedMigrations);
+        return ChangePlan.of(
+                cluster, requests, Request.allIn(cluster, requests), lost, failedMigrations);
     }
 }

@@ -5,7 +5,6 @@ import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.view.UnfinishedMigrations;
 import io.systole.control.cluster.workflow.AutomaticRestarts;
-import io.systole.control.cluster.workflow.Restart;
 import io.systole.control.request.change.ChangePlan;
 import io.systole.control.request.change.GuestLosses;
 import io.systole.control.request.change.RestartResource;

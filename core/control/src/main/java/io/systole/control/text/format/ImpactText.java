@@ -1,21 +1,18 @@
 package io.systole.control.text.format;
 
-import java.util.ArrayList;
-import io.systole.simulator.remedy.Fix;
-import java.util.LinkedHashMap;
-import java.util.List;
-import io.systole.model.NameList;
-
 import io.systole.model.InstanceName;
+import io.systole.model.NameList;
 import io.systole.scheduler.facts.migrationhistory.UncertainVm;
 import io.systole.scheduler.result.outage.HeldResource;
 import io.systole.scheduler.result.outage.ImpactReport;
 import io.systole.scheduler.result.outage.InterruptionCause;
 import io.systole.scheduler.result.outage.ResourceImpact;
 import io.systole.simulator.remedy.AdvisedImpact;
+import io.systole.simulator.remedy.Fix;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.function.BiConsumer;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /// Formats the impact of a forecast on the running resources: the counts on the first line, then each outage with its cause, then the
@@ -30,13 +27,27 @@ public final class ImpactText {
     /// Lists each fix once, with the resources that it helps.
     public static String fixes(AdvisedImpact advised, Display display) {
         var text = new WrappedText(display);
-        List<String> interrupted = advised.report().outages().stream().map(ResourceImpact::resource).toList();
+        List<String> interrupted =
+                advised.report().outages().stream().map(ResourceImpact::resource).toList();
         var helped = new LinkedHashMap<String, List<String>>();
-        advised.fixes().forEach((resource, fix) -> helped.computeIfAbsent(fix.action(), _ -> new ArrayList<>()).add(resource));
+        advised.fixes()
+                .forEach((resource, fix) ->
+                        helped.computeIfAbsent(fix.action(), _ -> new ArrayList<>()).add(resource));
         for (List<String> resources : helped.values()) {
             Fix fix = advised.fix(resources.getFirst()).orElseThrow();
-            String purpose = interrupted.contains(resources.getFirst()) ? "To avoid the outage of %s: " : "To let %s leave: ";
-            text.paragraph("  ", purpose.formatted(NameList.and(resources.stream().map(InstanceName::base).distinct().toList())) + fix.summary())
+            String purpose =
+                    interrupted.contains(resources.getFirst())
+                            ? "To avoid the outage of %s: "
+                            : "To let %s leave: ";
+            text.paragraph(
+                            "  ",
+                            purpose.formatted(
+                                            NameList.and(
+                                                    resources.stream()
+                                                            .map(InstanceName::base)
+                                                            .distinct()
+                                                            .toList()))
+                                    + fix.summary())
                     .commands("      ", fix.steps());
         }
         return text.toString();
@@ -90,7 +101,10 @@ public final class ImpactText {
 
     /// Returns a summary such as `3 resources move live, 0 outages`.
     public static String count(ImpactReport impact) {
-        return count(impact.live().stream().map(ResourceImpact::resource).distinct().count(), impact.outages().size(), impact.doubts().size());
+        return count(
+                impact.live().stream().map(ResourceImpact::resource).distinct().count(),
+                impact.outages().size(),
+                impact.doubts().size());
     }
 
     /// Returns the summary for these numbers. It leaves out "0 outages" while a resource is in doubt, because that would

@@ -1,7 +1,5 @@
 package io.systole.control.text.preview;
 
-import io.systole.control.text.format.ForecastText;
-
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.assessment.status.SharedHost;
 import io.systole.control.cluster.report.HostPlatform;
@@ -15,6 +13,7 @@ import io.systole.control.request.change.Request;
 import io.systole.control.request.change.ShutDownCluster;
 import io.systole.control.request.change.UndrainHosts;
 import io.systole.control.text.format.Display;
+import io.systole.control.text.format.ForecastText;
 import io.systole.control.text.format.ImpactText;
 import io.systole.control.text.format.WrappedText;
 import io.systole.model.Interval;
@@ -25,7 +24,6 @@ import io.systole.scheduler.facts.hostfact.MemoryShortfall;
 import io.systole.scheduler.facts.transfer.TransferMode;
 import io.systole.scheduler.placement.observe.RunningMigration;
 import io.systole.simulator.remedy.AdvisedImpact;
-import io.systole.simulator.remedy.Advisor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -192,7 +190,8 @@ public record ChangePlanText(ChangePlan plan) {
 
     /// Describes the migrations, the outages, the held resources and their fixes.
     public String render(Display display) {
-        return ImpactText.withMoves(plan.impact(), display) + ImpactText.fixes(AdvisedImpact.of(plan.impact(), plan.advisor()), display);
+        return ImpactText.withMoves(plan.impact(), display)
+                + ImpactText.fixes(AdvisedImpact.of(plan.impact(), plan.advisor()), display);
     }
 
     /// Searches the fixes. The only one for a requested stop would be to withdraw the request.

@@ -42,7 +42,8 @@ public final class DrainForecast {
         long seconds =
                 plans.stream()
                         .flatMap(it -> it.forecast().transitions().stream())
-                        .mapToLong(it -> UsualDurations.timetable(it.plan(), estimate).takes().toSeconds())
+                        .mapToLong(it ->
+                                UsualDurations.timetable(it.plan(), estimate).takes().toSeconds())
                         .sum();
         String time = seconds < 180 ? seconds + " s" : Math.round(seconds / 60.0) + " min";
         return Optional.of(

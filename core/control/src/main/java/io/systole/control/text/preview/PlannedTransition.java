@@ -1,23 +1,18 @@
 package io.systole.control.text.preview;
 
-import io.systole.simulator.Execution;
-import io.systole.simulator.forecast.Forecast;
-
 import io.systole.control.cluster.view.OperatorReasonText;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.migration.MigrationEstimate;
 import io.systole.control.guest.migration.UsualDurations;
 import io.systole.control.text.preview.PlanReport.Manner;
-import io.systole.control.text.preview.PlanReport.PlannedOutage;
 import io.systole.control.text.preview.PlanReport.PlannedStep;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.explain.Why;
-import io.systole.scheduler.result.outage.ResourceImpact.Outage;
-import io.systole.simulator.remedy.AdvisedImpact;
-import io.systole.simulator.remedy.Fix;
+import io.systole.simulator.Execution;
+import io.systole.simulator.forecast.Forecast;
 import io.systole.transition.Timetable.TimedStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,25 +25,37 @@ import java.util.Set;
 ///
 /// A `TimedStep` is one operation of the transition. A `PlannedStep` sums up those of one resource for the operator.
 record PlannedTransition(List<PlannedStep> steps, Duration ends) {
-    static PlannedTransition of(Forecast.Transition transition, Snapshot cluster, MigrationEstimate migrations, Duration begins) {
+    static PlannedTransition of(
+            Forecast.Transition transition,
+            Snapshot cluster,
+            MigrationEstimate migrations,
+            Duration begins) {
         Schedule schedule = transition.plan();
         Execution execution = transition.execution();
         Set<String> resources = cluster.cib().resources().unclonedPrimitives();
         var timetable = UsualDurations.timetable(schedule, migrations);
         var byResource = new LinkedHashMap<String, List<TimedStep>>();
         for (TimedStep step : timetable.steps())
-            if (resources.contains(step.resource())) byResource.computeIfAbsent(step.resource(), _ -> new ArrayList<>()).add(step);
+            if (resources.contains(step.resource()))
+                byResource.computeIfAbsent(step.resource(), _ -> new ArrayList<>()).add(step);
         var steps = new ArrayList<PlannedStep>();
         byResource.forEach((resource, own) -> {
             boolean fails = execution.failedMigrations().contains(resource);
-            if (fails || execution.hasChanged(resource, own.stream().map(PlannedTransition::host).toList()))
-                step(resource, own, schedule.explanation().why(resource), cluster, begins, fails).ifPresent(steps::add);
+            if (fails
+                    || execution.hasChanged(
+                            resource, own.stream().map(PlannedTransition::host).toList()))
+                step(resource, own, schedule.explanation().why(resource), cluster, begins, fails)
+                        .ifPresent(steps::add);
         });
         // A failure ends the transition early.
         Duration ends =
                 execution.failed().isEmpty()
                         ? begins.plus(timetable.takes())
-                        : Duration.ofSeconds(steps.stream().mapToLong(it -> it.starts() + it.takes()).max().orElse(begins.toSeconds()));
+                        : Duration.ofSeconds(
+                                steps.stream()
+                                        .mapToLong(it -> it.starts() + it.takes())
+                                        .max()
+                                        .orElse(begins.toSeconds()));
         return new PlannedTransition(List.copyOf(steps), ends);
     }
 

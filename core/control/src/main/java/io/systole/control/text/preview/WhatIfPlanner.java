@@ -1,12 +1,5 @@
 package io.systole.control.text.preview;
 
-import java.util.Collections;
-import io.systole.simulator.forecast.Forecast;
-import io.systole.control.text.format.ForecastText;
-import io.systole.scheduler.placement.observe.RunningMigration;
-
-import io.systole.cib.Cib;
-import io.systole.cib.document.Element;
 import io.systole.control.assessment.risk.ClusterStatus;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
@@ -16,7 +9,6 @@ import io.systole.control.cluster.edit.MigrationRule;
 import io.systole.control.cluster.edit.NameLookup;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
-import io.systole.control.cluster.workflow.Restart;
 import io.systole.control.guest.migration.MigrationEstimate;
 import io.systole.control.request.change.ChangePlan;
 import io.systole.control.request.change.ChangePlan.Verdict;
@@ -27,30 +19,27 @@ import io.systole.control.request.change.ResourceRequest;
 import io.systole.control.request.change.RestoreConfiguration;
 import io.systole.control.request.change.UndrainHosts;
 import io.systole.control.request.plan.WhatIf;
+import io.systole.control.text.format.ForecastText;
 import io.systole.control.text.format.ImpactText;
 import io.systole.control.text.preview.PlanReport.Blocker;
 import io.systole.control.text.preview.PlanReport.Manner;
 import io.systole.control.text.preview.PlanReport.PlannedOutage;
 import io.systole.control.text.preview.PlanReport.PlannedStep;
 import io.systole.model.NodeName;
-import io.systole.scheduler.Schedule;
 import io.systole.scheduler.facts.migrationhistory.UncertainVm;
+import io.systole.scheduler.placement.observe.RunningMigration;
 import io.systole.scheduler.result.outage.HeldResource;
-import io.systole.scheduler.result.outage.ImpactReport;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
-import io.systole.simulator.Simulation;
+import io.systole.simulator.forecast.Forecast;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.AdvisedImpact;
-import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -106,12 +95,17 @@ final class WhatIfPlanner {
 
     /// Call this only once.
     PlanReport make() {
-        ChangePlan plan = new WhatIf(accepted, whatIf.lost(), whatIf.failedMigrations()).planIn(before);
+        ChangePlan plan =
+                new WhatIf(accepted, whatIf.lost(), whatIf.failedMigrations()).planIn(before);
         Duration elapsed = Duration.ZERO;
         var estimate = MigrationEstimate.of(before);
         for (Forecast.Transition it : plan.forecast().transitions()) {
             // The forecast may have waited for a retry.
-            Duration begins = Collections.max(List.of(elapsed, Duration.between(before.now(), it.plan().input().now())));
+            Duration begins =
+                    Collections.max(
+                            List.of(
+                                    elapsed,
+                                    Duration.between(before.now(), it.plan().input().now())));
             var transition = PlannedTransition.of(it, before.at(it.plan()), estimate, begins);
             steps.addAll(transition.steps());
             elapsed = transition.ends();
@@ -132,7 +126,9 @@ final class WhatIfPlanner {
                         plan.impact().doubts().size()),
                 elapsed.toSeconds(),
                 List.copyOf(steps),
-                plan.impact().outages().stream().map(it -> outage(it, impact.fix(it.resource()))).toList(),
+                plan.impact().outages().stream()
+                        .map(it -> outage(it, impact.fix(it.resource())))
+                        .toList(),
                 List.copyOf(blockers),
                 refusals,
                 cancelled(),
@@ -155,8 +151,12 @@ final class WhatIfPlanner {
     /// Returns the refused moves, the resources that the last plan still holds, and the VMs in doubt that block a drain.
     private List<Blocker> blockers(ChangePlan plan) {
         var blockers = new ArrayList<>(refused);
-        List<String> cancelled = ChangePlan.cancelled(before, plan.changed()).map(RunningMigration::resource).toList();
-        for (var it : plan.advisor().stays()) if (!cancelled.contains(it.answer().resource())) blockers.add(blocker(it));
+        List<String> cancelled =
+                ChangePlan.cancelled(before, plan.changed())
+                        .map(RunningMigration::resource)
+                        .toList();
+        for (var it : plan.advisor().stays())
+            if (!cancelled.contains(it.answer().resource())) blockers.add(blocker(it));
         for (UncertainVm it : plan.blockingDoubts())
             if (blockers.stream().noneMatch(known -> known.vm().equals(it.resource())))
                 blockers.add(
@@ -172,7 +172,11 @@ final class WhatIfPlanner {
     private List<String> notes(ChangePlan plan) {
         var text = new ChangePlanText(plan);
         Stream<String> ofRequests = accepted.stream().flatMap(it -> text.notes(it).stream());
-        return Stream.of(objections.stream(), ForecastText.notes(before, plan.forecast()).stream(), ofRequests, text.capacityWarnings())
+        return Stream.of(
+                        objections.stream(),
+                        ForecastText.notes(before, plan.forecast()).stream(),
+                        ofRequests,
+                        text.capacityWarnings())
                 .flatMap(it -> it)
                 .distinct()
                 .toList();
@@ -197,7 +201,9 @@ final class WhatIfPlanner {
     private Verdict verdict(boolean isBlocked, ChangePlan plan) {
         if (isBlocked) return Verdict.BLOCKED;
         if (!plan.outages().isEmpty()) return Verdict.OUTAGE;
-        return steps.isEmpty() && plan.impact().outages().isEmpty() && CibValues.hasSameConfiguration(before.document(), plan.changed())
+        return steps.isEmpty()
+                        && plan.impact().outages().isEmpty()
+                        && CibValues.hasSameConfiguration(before.document(), plan.changed())
                 ? Verdict.NOTHING
                 : Verdict.LIVE;
     }
@@ -238,13 +244,19 @@ final class WhatIfPlanner {
     private PlannedOutage outage(Outage outage, Optional<Fix> fix) {
         String vm = outage.resource();
         long stopped = find(vm, Manner.STOP).map(PlannedStep::starts).orElse(0L);
-        Optional<Long> seconds = find(vm, Manner.RESTART).map(PlannedStep::takes).or(() -> find(vm, Manner.START).map(it -> it.starts() + it.takes() - stopped));
+        Optional<Long> seconds =
+                find(vm, Manner.RESTART)
+                        .map(PlannedStep::takes)
+                        .or(() ->
+                                find(vm, Manner.START)
+                                        .map(it -> it.starts() + it.takes() - stopped));
         return new PlannedOutage(
                 vm,
                 outage.from(),
                 outage.to(),
                 seconds.filter(_ -> outage.to().isPresent()),
-                outage.promotedOn().map(it -> "the promoted role moves to " + it + "; ").orElse("") + outage.because(),
+                outage.promotedOn().map(it -> "the promoted role moves to " + it + "; ").orElse("")
+                        + outage.because(),
                 Fix.lines(fix));
     }
 

@@ -1,7 +1,5 @@
 package io.systole.control.request.change;
 
-import io.systole.simulator.Simulation;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,6 +25,7 @@ import io.systole.control.text.preview.PlanReport.Manner;
 import io.systole.control.text.preview.RefusalText;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.simulator.Simulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

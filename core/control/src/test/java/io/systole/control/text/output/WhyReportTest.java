@@ -1,7 +1,5 @@
 package io.systole.control.text.output;
 
-import io.systole.simulator.Simulation;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,6 +23,7 @@ import io.systole.control.text.output.WhyReport.ComparedHost;
 import io.systole.control.text.preview.RefusalText;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.simulator.Simulation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -145,12 +144,11 @@ class WhyReportTest {
         var failed = new PastFencing(XEN1, FenceAction.REBOOT, Optional.of(XEN2), NOW, false);
         Snapshot whole =
                 new Snapshot(
-                                fenced,
-                                NOW,
-                                _ -> Policy.CONTINUITY,
-                                new DaemonReports(
-                                        Optional.empty(), List.of(failed), HostPrechecks.NONE));
- Snapshot lost = whole.at(whole.forecast().withLost(List.of(XEN1)).first());
+                        fenced,
+                        NOW,
+                        _ -> Policy.CONTINUITY,
+                        new DaemonReports(Optional.empty(), List.of(failed), HostPrechecks.NONE));
+        Snapshot lost = whole.at(whole.forecast().withLost(List.of(XEN1)).first());
         var why = WhyReport.of(lost, "web").getFirst();
         assertTrue(
                 why.answer().startsWith("The fencing of xen1 has failed, and web waits for it."),

@@ -493,7 +493,9 @@ final class ClaimReader {
                     anywhere(part),
                     Goal.Kind.RUNS,
                     clone,
-                    part.upNow().intersects(part.hosts()) ? Loss.SERVICE_STOPS : Loss.LEAVING_SERVICE_STOPS,
+                    part.upNow().intersects(part.hosts())
+                            ? Loss.SERVICE_STOPS
+                            : Loss.LEAVING_SERVICE_STOPS,
                     clone.children().stream().anyMatch(it -> assignment.location(it).isPresent()));
     }
 

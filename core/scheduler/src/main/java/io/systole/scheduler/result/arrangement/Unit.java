@@ -44,7 +44,12 @@ final class Unit {
         staying = placed;
         isResident = placed == claims.size();
         mustFit =
-                claims.stream().allMatch(it -> it.mayStay && !it.mayOverfill && it.rivals.stream().allMatch(rival -> rival.mayStay))
+                claims.stream()
+                                .allMatch(it ->
+                                        it.mayStay
+                                                && !it.mayOverfill
+                                                && it.rivals.stream()
+                                                        .allMatch(rival -> rival.mayStay))
                         || claims.stream().anyMatch(it -> granted.has(it, Goal.Kind.FITS));
         if (!isResident && rivals.stream().anyMatch(claims::contains)) hosts.clear();
     }

@@ -1,7 +1,5 @@
 package io.systole.scheduler.result.hold;
 
-import io.systole.scheduler.facts.migrationhistory.MigrationState;
-
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -17,6 +15,7 @@ import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.migrationhistory.MigrationState;
 import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.facts.storage.GuestStorage;
 import io.systole.scheduler.placement.decision.Hold;

@@ -63,7 +63,17 @@ public sealed interface ResourceImpact {
         }
 
         public Outage causedBy(String text) {
-            return new Outage(resource, canMigrate, from, to, root, kind, justification, text, rules, promotedOn);
+            return new Outage(
+                    resource,
+                    canMigrate,
+                    from,
+                    to,
+                    root,
+                    kind,
+                    justification,
+                    text,
+                    rules,
+                    promotedOn);
         }
 
         /// Whether the outage has another cause than a failure or loss.
