@@ -19,6 +19,7 @@
     <!-- Random documents begin at a fixed seed. -Prandom takes ten minutes, from a fresh one. -->
     <systole.random.seed/>
     <systole.random.minutes/>
+    <systole.forecast.clusters>100</systole.forecast.clusters>
     <systole.simulation.seed>1</systole.simulation.seed>
     <systole.simulation.threads>1</systole.simulation.threads>
     <!-- How long mixtures are compared with crm_simulate: not at all by default. -Pmixtures sets it (-Dminutes). -->
@@ -69,6 +70,7 @@
         <configuration>
           <systemPropertyVariables>
             <systole.random.documents>${systole.random.documents}</systole.random.documents>
+            <systole.forecast.clusters>${systole.forecast.clusters}</systole.forecast.clusters>
             <systole.random.seed>${systole.random.seed}</systole.random.seed>
             <systole.random.minutes>${systole.random.minutes}</systole.random.minutes>
             <systole.simulation.transitions>${systole.simulation.transitions}</systole.simulation.transitions>
@@ -101,6 +103,12 @@
         <tests.compiler/>
         <tests.parallel>false</tests.parallel>
         <systole.simulation.transitions>1000000</systole.simulation.transitions>
+      </properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <systole.forecast.clusters>2000</systole.forecast.clusters>
       </properties>
     </profile>
     <profile>

@@ -94,4 +94,6 @@ public enum Behavior {
     COUNT_MEASURED_MEMORY,
     /// In a maintenance run, VMs go to the hosts that are finished.
     PREFER_FINISHED_HOSTS,
+    /// A move that `migrate` or `undrain` has requested outweighs any `resource-stickiness`.
+    MOVE_DESPITE_STICKINESS,
 }

@@ -69,8 +69,11 @@ final class SimulatedCib {
     void setNodeAttribute(String node, String name, String value) {
         var entry = obtainConfiguredNode(node);
         String id = entry.attribute("id").orElse(node);
+        // A block with a rule applies only at times.
         var set =
                 entry.find("instance_attributes")
+                        .filter(it -> it.find("rule").isEmpty())
+                        .or(() -> entry.find("instance_attributes", "id", "nodes-" + id))
                         .orElseGet(() ->
                                 entry.add(Element.of("instance_attributes", "id", "nodes-" + id)));
         var pair = set.find("nvpair", "name", name);

@@ -35,6 +35,7 @@ class BehaviorTest {
             case MIGRATE_REPLICAS_IN_TURN -> "vms-that-are-kept-apart-migrate-in-turn";
             case COUNT_MEASURED_MEMORY -> "a-drain-finds-the-only-way-in-which-the-vms-fit";
             case PREFER_FINISHED_HOSTS -> "a-maintenance-run-prefers-a-finished-host";
+            case MOVE_DESPITE_STICKINESS -> "a-requested-move-outweighs-any-stickiness";
             case AWAIT_DISK_JOBS -> "a-drain-waits-for-a-backup";
             case GROW_MIGRATION_TIMEOUT -> "a-large-vm-gets-more-time-to-migrate";
             case CONVERGE_BUSY_GUESTS -> "a-migration-may-throttle-a-busy-guest";

@@ -24,6 +24,10 @@ public final class WrongInputDetector {
     private static final List<Sign> SIGNS =
             List.of(
                     new Sign(
+                            "`cibadmin --scope`",
+                            "<(configuration|resources|constraints|status)[ >]",
+                            "cibadmin --query"),
+                    new Sign(
                             "`crm_mon` or a status command",
                             "Cluster Summary:|(\\* )?Current DC:|<crm_mon |<pacemaker-result .*crm_mon",
                             "cibadmin --query"),
@@ -52,11 +56,23 @@ public final class WrongInputDetector {
                     file,
                     "this mail is encoded as quoted-printable",
                     "Save its text or attachment with a mail program.");
+        String start = text.substring(0, Math.min(HEAD, text.length()));
+        if (Pattern.compile("(?im)^Content-Transfer-Encoding: *base64").matcher(text).find()
+                && !PastedCib.hasStart(file.bytes()))
+            return problem(
+                    file,
+                    "this mail is encoded as Base64",
+                    "Save its text or attachment with a mail program.");
+        if (PastedCib.hasStart(file.bytes())
+                && start.matches("(?s)(<\\?xml[^>]*>)?\\s*<pacemaker-result\\b.*"))
+            return problem(
+                    file,
+                    "this CIB is wrapped in <pacemaker-result>",
+                    "Make the right file without --output-as: cibadmin --query > cib.xml");
         // A text that contains the start of a CIB is not a tool's output, whatever else it quotes.
         if (PastedCib.hasStart(file.bytes())) return Optional.empty();
-        String head = text.substring(0, Math.min(HEAD, text.length()));
         for (var sign : SIGNS)
-            if (sign.isIn(head))
+            if (sign.isIn(start))
                 return problem(
                         file,
                         "this is the output of " + sign.tool() + ", not a CIB",

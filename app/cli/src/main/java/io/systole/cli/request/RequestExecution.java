@@ -55,6 +55,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
     private Optional<Instant> requestDeadline = Optional.empty();
     private String shownPlan = "";
     private List<String> agreedInterruptions = List.of();
+    private List<String> agreedDangers = List.of();
     private List<ChangePlan.OverriddenPin> agreedOverrides = List.of();
 
     /// Creates an execution. With JSON or YAML output, events go to standard error, so that standard output is a single value.
@@ -179,9 +180,10 @@ public final class RequestExecution implements RequestSubmission.Requester {
     /// Asks for any consent that is still missing, and throws a [Failure] if it is denied. Returns true if the operator was
     /// asked: time has passed, so the request is planned again. Otherwise [VmProcedure#beforeChange] runs, and the change follows.
     @Override
-    public boolean getConsent(ChangePlan plan, List<String> interrupted)
+    public boolean getConsent(ChangePlan plan, List<String> interrupted, List<String> dangers)
             throws InterruptedException {
-        if (agree(interrupted) || agreeToOverride(plan.overriddenPins())) return true;
+        if (agree(interrupted) || agreeToOverride(plan.overriddenPins()) || agreeToDangers(dangers))
+            return true;
         beforeChange.run();
         return false;
     }
@@ -227,6 +229,13 @@ public final class RequestExecution implements RequestSubmission.Requester {
                         .collect(Collectors.joining(", "));
         ask("Override the pin of %s?".formatted(names), "override the pin of " + names);
         agreedOverrides = pins;
+        return true;
+    }
+
+    private boolean agreeToDangers(List<String> dangers) {
+        if (options.yes.isGiven() || agreedDangers.containsAll(dangers)) return false;
+        ask("Accept the new danger?", "accept the new danger");
+        agreedDangers = dangers;
         return true;
     }
 

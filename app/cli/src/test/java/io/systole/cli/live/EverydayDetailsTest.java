@@ -1,6 +1,7 @@
 package io.systole.cli.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.command.CommandGroups;
@@ -51,10 +52,12 @@ class EverydayDetailsTest extends SimulatedCommands {
     }
 
     @Test
-    void anUndrainThatLeavesTheVmsDoesNotSayThatTheyReturn() {
+    void anUndrainThatLeavesTheVmsSaysWhyOneReturnsAnyway() {
         type("drain xen1");
         assertEquals(0, type("undrain xen1 --stay --no-wait"), () -> out + err);
-        assertReported("The VMs stay where they are.");
+        assertReported("--stay can't keep domU1 away");
+        assertFalse(
+                out.contains("continue to move back") || out.contains("stay where they are"), out);
     }
 
     @Test

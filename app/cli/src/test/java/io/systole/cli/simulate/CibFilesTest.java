@@ -158,6 +158,23 @@ class CibFilesTest {
     }
 
     @Test
+    void otherFormsOfACibNameTheWayToTheRightFile() throws IOException {
+        assertRefused(
+                bytes("<configuration>\n<crm_config/>\n</configuration>\n"),
+                "cibadmin --query > cib.xml");
+        assertRefused(
+                bytes(
+                        "<pacemaker-result api-version=\"2.38\">\n"
+                                + cib(5)
+                                + "</pacemaker-result>\n"),
+                "without --output-as");
+        assertRefused(
+                bytes(
+                        "From: ops@example.org\nContent-Transfer-Encoding: base64\n\nPGNpYiBlcG9jaD0iNSI+\n"),
+                "encoded as Base64");
+    }
+
+    @Test
     void mistakesKeepTheirLineInTheFile() throws IOException {
         assertRefused(bytes("Hello\n\n" + cib(5).replace("</status>", "</state>")), "brought:5 ");
     }

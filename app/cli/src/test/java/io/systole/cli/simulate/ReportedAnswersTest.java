@@ -697,4 +697,74 @@ class ReportedAnswersTest {
                 "assuming the repair works",
                 "!migrates live");
     }
+
+    @Test
+    void aCloneWithTooFewInstancesBlocksNoDrain() {
+        assertReported(
+                "audit third-host-clone-max",
+                "n3 can't take VMs while clone-max of base is 2",
+                "clone-max=3",
+                "!can NOT be emptied",
+                "!on-drain");
+    }
+
+    @Test
+    void noFixOverridesARuleByTheClock() {
+        assertReported("audit failback-on-weekends", "No problems found", "!resource-stickiness");
+        assertReported(
+                "simulate test-beds-off-at-night -t 2027-01-11T20:00:00Z --why testbed --why demo",
+                "testbed stops on",
+                "the rule of 'testbed-evening'",
+                "the rule of 'demo-evening'",
+                "until 2027-01-12 00:00:00",
+                "!target-role=Started");
+        assertReported("audit standby-by-the-clock", "No problems found");
+    }
+
+    @Test
+    void theLossOfARoomIsTried() {
+        assertReported(
+                "audit two-rooms",
+                "If the hosts with site=a (a1 and a2) are lost together, dc1, dc2 and erp will stay down",
+                "lose the quorum");
+        assertReported("simulate two-rooms --fail a1 --fail a2 --why dc2", "dc2 stops", "quorum");
+    }
+
+    @Test
+    void disksThatOnlyAMigrationCopiesAreADanger() {
+        assertReported(
+                "audit local-disks-copied",
+                "Danger: Only a live migration carries the disks of files and proxy");
+    }
+
+    @Test
+    void twoResourcesForOneGuestAreADanger() {
+        assertReported("audit two-resources-one-guest", "Danger", "web and web2");
+    }
+
+    @Test
+    void oneCauseIsOneProblemWithOneCommand() {
+        assertReported(
+                "audit one-cause-many-problems",
+                "1 problem found",
+                "pcs node unstandby n1",
+                "pcs resource defaults update resource-stickiness=100",
+                "!systole shutdown",
+                "!the others need the same");
+    }
+
+    @Test
+    void theDeclaredMemoryShowsThatATimeoutIsTooShort() {
+        assertReported(
+                "audit no-migration-timeout",
+                "dhcp has 20 s to migrate, and its memory takes 41 s");
+    }
+
+    @Test
+    void aMemberThatTheVmDoesNotNeedGoesLastInItsGroup() {
+        assertReported(
+                "audit mail-resource-before-vm",
+                "pcs resource group add g-web web-mail --after web",
+                "!on-drain");
+    }
 }

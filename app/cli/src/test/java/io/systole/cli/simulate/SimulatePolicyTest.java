@@ -35,9 +35,9 @@ class SimulatePolicyTest extends SimulateFixture {
                                   domU1 stops on xen1 and starts again on xen2
                                     why: xen1 is on standby; domU1 can't migrate live: allow-migrate is not set; domU1 may be
                                          stopped and started: on-drain=relocate applies to it
-                                    to avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (simulated: domU1
-                                      migrates live from xen1 to xen2)
-                                        pcs resource meta domU1 allow-migrate=true
+                                  To avoid the outage of domU1: set allow-migrate=true on domU1, if its hosts can migrate it live
+                                    (simulated: domU1 migrates live from xen1 to xen2)
+                                      pcs resource meta domU1 allow-migrate=true
                                 """),
                 answer.out());
         assertEquals(0, simulate("--standby", "xen1", "--policy", "pacemaker").exitCode());

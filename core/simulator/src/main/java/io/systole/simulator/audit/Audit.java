@@ -170,7 +170,18 @@ public record Audit(
             addStays(impact, affected);
             addOverfills(impact, affected);
         }
-        return affected.entrySet().stream()
+        // Resources that stay down for the same causes, such as a host on standby, are one finding.
+        var byCauses = new HashMap<List<Object>, Origin>();
+        var merged = new LinkedHashMap<Origin, List<AffectedResource>>();
+        affected.forEach((origin, resources) -> {
+            var causes = resources.stream().map(AffectedResource::because).distinct().toList();
+            Origin first =
+                    origin.effect() == Effect.DOWN
+                            ? byCauses.computeIfAbsent(List.of(origin.event(), causes), _ -> origin)
+                            : origin;
+            merged.computeIfAbsent(first, _ -> new ArrayList<>()).addAll(resources);
+        });
+        return merged.entrySet().stream()
                 .map(it -> DraftFinding.of(it.getKey(), it.getValue()))
                 .sorted(Comparator.comparing(DraftFinding::finding, AuditFinding.WORST_FIRST))
                 .toList();

@@ -108,7 +108,10 @@ record DraftFinding(
     }
 
     private static Goal goal(List<AffectedResource> affected) {
-        return new Goal.All(affected.stream().map(AffectedResource::goal).toList());
+        var goals = new ArrayList<>(affected.stream().map(AffectedResource::goal).toList());
+        if (goals.getFirst() instanceof Goal.Leaves)
+            goals.add(new Goal.Emptied(host(affected), /* except= */ List.of()));
+        return new Goal.All(goals);
     }
 
     private static Advisor forEvent(Advisor present, List<AffectedResource> affected) {
@@ -138,6 +141,7 @@ record DraftFinding(
                         !(it.reason() instanceof Reason.NodeUnfit unfit
                                         && unfit.node().equals(host))
                                 && !(it.reason() instanceof Reason.WaitsForFencing)
+                                && !(it.reason() instanceof Reason.AllOnStandby)
                                 && !(it.reason() instanceof Reason.PromotionScore score
                                         && score.node().equals(host)))
                 .map(it -> it.reason().causedBy(withoutEvent(it.because(), host)))

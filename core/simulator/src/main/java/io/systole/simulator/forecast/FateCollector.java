@@ -103,11 +103,12 @@ final class FateCollector {
         plan.impact().impacts().forEach(it -> untouched.remove(it.resource()));
         untouched.removeIf(plan.input().cib().resources()::isFenceDevice);
         if (untouched.isEmpty()) return;
-        // A VM that is still being copied to the lost host runs on.
+        // A VM runs on if it is still being copied to the lost host, or has arrived from it.
         for (PrimitiveState it : state.primitives())
             if (it.pending()
                     .filter(step ->
-                            step.task().equals(Task.MIGRATE_TO)
+                            (step.task().equals(Task.MIGRATE_TO)
+                                            || step.task().equals(Task.MIGRATE_FROM))
                                     && !plan.explanation().isLost(step.node()))
                     .isPresent()) untouched.remove(it.id());
         for (Outcome it : plan.explanation().outcomes())

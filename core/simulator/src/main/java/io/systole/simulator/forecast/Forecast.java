@@ -278,14 +278,27 @@ public final class Forecast {
     /// Returns the input of the plan that follows, or else sets [#rest].
     private Schedule.@Nullable Input after(Schedule plan) {
         Optional<Schedule.Input> following =
-                plan.graph().hasWork() ? carriedOut(plan) : continued(plan);
+                plan.graph().hasWork()
+                        ? endedBeforeProbes(plan).or(() -> carriedOut(plan))
+                        : continued(plan);
         if (following.isPresent() && plans.size() < MAX_PLANS) return following.get();
         List<NodeName> unfenced =
-                plan.graph().hasWork() ? transitions.getLast().execution().unfenced() : List.of();
+                following.isEmpty() && plan.graph().hasWork()
+                        ? transitions.getLast().execution().unfenced()
+                        : List.of();
         if (following.isPresent()) rest = new Rest.NotReached();
         else if (!unfenced.isEmpty()) rest = new Rest.AwaitsFencing(unfenced);
         else rest = plan.graph().hasWork() ? new Rest.NotReached() : new Rest.Reached();
         return null;
+    }
+
+    /// A host runs one operation of a resource at a time, so a probe answers only after the running one has ended.
+    private static Optional<Schedule.Input> endedBeforeProbes(Schedule plan) {
+        if (!plan.graph().steps().stream().allMatch(it -> it.operation().equals(Task.MONITOR)))
+            return Optional.empty();
+        Schedule.Input input = plan.input();
+        return RunningOperations.ended(plan)
+                .map(it -> input.with(CibReader.fromTree(it, input.cib())));
     }
 
     /// Returns empty if nothing of the plan can be done.

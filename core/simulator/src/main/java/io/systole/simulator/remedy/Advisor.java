@@ -209,15 +209,17 @@ public final class Advisor {
     /// A drained host is of no use until all have left it, so a fix must do that for all.
     public Optional<Fix> fixToLeave(HeldResource held, List<HeldResource> all) {
         if (!forecast.last().explanation().isDrained(held.node())) return fix(held.resource());
-        List<Goal> goals =
+        List<String> names =
                 all.stream()
                         .filter(it -> it.node().equals(held.node()))
-                        .<Goal>map(
-                                it -> new Goal.Leaves(InstanceName.base(it.resource()), it.node()))
+                        .map(it -> InstanceName.base(it.resource()))
                         .distinct()
                         .toList();
-        return fix(goals.size() == 1 ? goals.getFirst() : new Goal.All(goals), occupied())
-                .or(() -> fix(held.resource()));
+        var noOther = new Goal.Emptied(held.node(), names);
+        var goals = new ArrayList<Goal>(List.of(noOther));
+        names.forEach(it -> goals.add(new Goal.Leaves(it, held.node())));
+        return fix(new Goal.All(goals), occupied())
+                .or(() -> fix(held.resource()).filter(it -> reaches(it, noOther)));
     }
 
     /// Returns a new [HeldResource#kind]: a key that is equal for held resources whose reasons are of the same types.
@@ -360,7 +362,11 @@ public final class Advisor {
                         .anyMatch(it ->
                                 it instanceof Reason.Removed || it instanceof Reason.Unsupported);
         boolean shouldStop =
-                isRemoved || direct.stream().anyMatch(Reason.Disabled.class::isInstance);
+                isRemoved
+                        || direct.stream()
+                                .anyMatch(it ->
+                                        it instanceof Reason.Disabled
+                                                || it instanceof Reason.StoppedByClock);
         if (shouldStop && !outcome.after().isEmpty()) return Optional.of(new Goal.Stopped(name));
         if (isRemoved) return Optional.empty();
         // The resource runs, but is kept off a node that lacks a utilization attribute, and so

@@ -23,6 +23,7 @@ public sealed interface Change {
             case Meta _,
                     Parameter _,
                     OperationEdit _,
+                    LastInGroup _,
                     NewConstraint _,
                     AmpleCapacity _,
                     WithoutOption _,
@@ -52,6 +53,9 @@ public sealed interface Change {
     /// @param id the id of the operation, which is created if there is none
     record OperationEdit(String resource, Task task, String id, String name, String value)
             implements Change {}
+
+    /// Moves a member to the end of its group.
+    record LastInGroup(String group, String member) implements Change {}
 
     /// Removes a cluster option.
     record WithoutOption(String name) implements Change {}

@@ -31,6 +31,17 @@ final class ChangeApplier {
                         all -> TreeEdit.childWithId(all, newOp, op -> op.with(name, value));
                 yield resource(root, resource, it -> it.changingChild("operations", set));
             }
+            case Change.LastInGroup(var group, var member) ->
+                    resource(
+                            root,
+                            group,
+                            it ->
+                                    it.withChildren(
+                                            it.children().stream()
+                                                    .sorted(
+                                                            Comparator.comparing(child ->
+                                                                    child.id().equals(member)))
+                                                    .toList()));
             case Change.WithoutOption(var name) ->
                     within(
                             root,

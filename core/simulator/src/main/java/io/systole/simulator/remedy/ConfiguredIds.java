@@ -13,6 +13,7 @@ import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.placement.observe.ConfiguredResources;
+import io.systole.scheduler.placement.observe.Observation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +24,15 @@ import java.util.stream.Stream;
 /// resource.
 final class ConfiguredIds {
     private final Cib cib;
+    private final Observation state;
 
     /// The resources with their effective options, as the scheduler sees them.
     private final ConfiguredResources effective;
 
     ConfiguredIds(Schedule schedule) {
         this.cib = schedule.input().cib();
-        this.effective = schedule.explanation().observation().configured();
+        this.state = schedule.explanation().observation();
+        this.effective = state.configured();
     }
 
     private Stream<Element> section(String name) {
@@ -59,6 +62,14 @@ final class ConfiguredIds {
 
     List<String> promotable() {
         return effective.promotable().stream().sorted().toList();
+    }
+
+    boolean isSetByClock(String resource, String metaAttribute) {
+        return state.clockRule(resource, metaAttribute).isPresent();
+    }
+
+    boolean isOnStandbyByClock(NodeName host) {
+        return state.standbyRule(host).isPresent();
     }
 
     boolean isVm(String name) {

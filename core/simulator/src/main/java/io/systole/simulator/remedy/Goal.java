@@ -45,6 +45,9 @@ public sealed interface Goal {
     /// The resource is gone from that node, and runs on another unless its `on-drain` is `stop`.
     record Leaves(String resource, NodeName node) implements Goal {}
 
+    /// Nothing else stays on the node. On full hosts a VM may leave only because another one stays in its place.
+    record Emptied(NodeName node, List<String> except) implements Goal {}
+
     /// The resource is healthy, all its preferences are met, and it is not held for lack of a declared capacity.
     record AsPreferred(String resource) implements Goal {}
 
@@ -64,9 +67,13 @@ public sealed interface Goal {
             case RunsOn it -> "To run it on " + it.node();
             case MayRunOn it -> "To allow it on " + it.node();
             case Promoted _ -> "To promote it";
-            case Spared _, All _ -> "To avoid it";
+            case Spared _ -> "To avoid it";
+            case All(var goals) ->
+                    goals.stream().anyMatch(Emptied.class::isInstance)
+                            ? "To move it"
+                            : "To avoid it";
             case AsPreferred _ -> "To resolve it";
-            case Leaves _ -> "To move it";
+            case Leaves _, Emptied _ -> "To move it";
             case Stopped _ -> "To stop it";
         };
     }
@@ -86,7 +93,14 @@ public sealed interface Goal {
             case Spared(var name, _) ->
                     forecast.plans().allMatch(it -> isMet(it.explanation()))
                             && new Runs(name, /* copies= */ 1).isMet(forecast);
-            case Runs _, RunsOn _, MayRunOn _, Promoted _, Leaves _, AsPreferred _, Stopped _ -> {
+            case Runs _,
+                    RunsOn _,
+                    MayRunOn _,
+                    Promoted _,
+                    Leaves _,
+                    Emptied _,
+                    AsPreferred _,
+                    Stopped _ -> {
                 Schedule last = forecast.last();
                 // What the last plan has yet to do may never happen.
                 yield isMet(last.explanation())
@@ -149,6 +163,7 @@ public sealed interface Goal {
                                             .metaAttribute(name, "on-drain")
                                             .equals(Optional.of("stop")))
                             && outcomes.stream().noneMatch(it -> it.after().contains(node));
+            case Emptied _ -> outcomes.isEmpty();
             case Stopped _ -> outcomes.stream().allMatch(it -> it.after().isEmpty());
             case AsPreferred _ ->
                     outcomes.stream().allMatch(Outcome::healthy)
@@ -188,6 +203,10 @@ public sealed interface Goal {
             case AsPreferred it -> plan.outcomes(it.resource());
             case Leaves it -> plan.outcomes(it.resource());
             case Stopped it -> plan.outcomes(it.resource());
+            case Emptied(var node, var except) ->
+                    plan.outcomes().stream()
+                            .filter(it -> it.after().contains(node) && !except.contains(it.name()))
+                            .toList();
             case RunsOn(var name, var node) ->
                     plan.outcomes(name).stream().filter(it -> it.after().contains(node)).toList();
             // What is no instance may have migrated meanwhile.

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.config.ResourceDefinition;
 import io.systole.cib.config.ResourceDefinition.BundleDefinition;
+import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.model.Commands;
@@ -65,7 +66,9 @@ public final class RemedyFactory {
                     default -> "";
                 };
         var definition = configured.resources().find(resource).orElse(null);
-        if (definition == null) return Stream.empty();
+        // A fixed value would override the rule, as a stickiness of 100 does "INFINITY on
+        // weekdays".
+        if (definition == null || configured.isSetByClock(resource, name)) return Stream.empty();
         String id = definition.id();
         String systole = configured.isOperable(id) ? systoleCommand : "";
         Commands usual = Commands.metaAttribute(id, name, value);
@@ -78,6 +81,28 @@ public final class RemedyFactory {
                 harm,
                 new Commands(special.systole(), pcs, usual.crmsh(), usual.pacemaker()),
                 new Change.Meta(id, name, value));
+    }
+
+    /// Moves a member that only sends messages, and that no other member needs, to the end of the resource's group.
+    Stream<Remedy> notifierLast(String resource) {
+        if (!(configured.resources().top(resource).orElse(null) instanceof GroupDefinition group))
+            return Stream.empty();
+        String last = group.members().getLast().id();
+        return configured.resources().primitives(group.id()).stream()
+                .filter(it ->
+                        List.of("MailTo", "ClusterMon").contains(it.agent().type())
+                                && !it.id().equals(last))
+                .flatMap(it ->
+                        of(
+                                "put %s last in the group %s".formatted(it.id(), group.id()),
+                                Harm.SETTING,
+                                new Commands(
+                                                "",
+                                                "pcs resource group add {0} {1} --after {2}",
+                                                "",
+                                                "")
+                                        .with(group.id(), it.id(), last),
+                                new Change.LastInGroup(group.id(), it.id())));
     }
 
     public Stream<Remedy> fenceParameter(String device, String name, String value) {
@@ -142,7 +167,9 @@ public final class RemedyFactory {
                 new Change.WithoutOption(name));
     }
 
-    static Stream<Remedy> resourceDefault(String name, String value) {
+    public Stream<Remedy> resourceDefault(String name, String value) {
+        if (configured.resources().all().anyMatch(it -> configured.isSetByClock(it.id(), name)))
+            return Stream.empty();
         return of(
                 "make %s=%s the default of all resources".formatted(name, value),
                 Harm.SETTING,
@@ -502,6 +529,7 @@ public final class RemedyFactory {
     Stream<Remedy> end(String state, NodeName node) {
         var value = configured.attribute(node, state).filter(LenientParser::isTrue);
         boolean isStandby = state.equals("standby");
+        if (isStandby && configured.isOnStandbyByClock(node)) return Stream.empty();
         boolean canUndrain =
                 isStandby && value.equals(Optional.of("on")) && configured.hosts().contains(node);
         String stay = configured.attribute(node, "systole-drain").isPresent() ? " --stay" : "";

@@ -63,6 +63,8 @@ final class RemedyFinder {
         return Stream.of(
                         causes.stream().flatMap(Cause::all).flatMap(this::of),
                         stayInsteadOfStopping(),
+                        goal.outcomes(plan).stream()
+                                .flatMap(it -> remedies.notifierLast(it.name())),
                         Cause.reasons(causes).stream().flatMap(this::stopInsteadOfStaying),
                         when(mayChangePolicy, RemedyFactory.continuity()))
                 .flatMap(Function.identity())
@@ -218,6 +220,7 @@ final class RemedyFinder {
                                     it instanceof Reason.Setting setting
                                             && setting.resource().isEmpty()),
                             remedies.meta(name, "target-role", "Started", Harm.NONE));
+            case Reason.StoppedByClock it -> RemedyFactory.waitUntil(it.until());
             case Reason.Tied it -> placement.prefer(it.resource(), it.node(), it.score());
             case Reason.Stays it -> weakenPreferences(it.contributions(), cause);
             case Reason.PromotionScore it ->
@@ -424,7 +427,7 @@ final class RemedyFinder {
                     default -> Stream.empty();
                 };
         String owner = setting.resource().orElse(null);
-        if (owner == null) return value.flatMap(it -> RemedyFactory.resourceDefault(name, it));
+        if (owner == null) return value.flatMap(it -> remedies.resourceDefault(name, it));
         return value.flatMap(it -> remedies.meta(owner, name, it, harmOf(setting, owner)));
     }
 

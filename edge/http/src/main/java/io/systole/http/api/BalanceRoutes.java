@@ -54,7 +54,7 @@ final class BalanceRoutes {
             ApiRequest call, ClusterFeed feed, RequestSubmitter submitter, QueryExecutor executor)
             throws InterruptedException {
         BalancePlan plan =
-                executor.work(() ->
+                executor.forChange(() ->
                         BalancePlan.of(
                                 ClusterView.of(feed.present()),
                                 /* mostMoves= */ 1,

@@ -62,7 +62,7 @@ record PastConfigurationRoutes(
         if (call.header("If-Match")
                 .filter(it -> !it.equals(ConfigurationRoutes.tag(present)))
                 .isPresent()) throw ConfigurationRoutes.outdated();
-        Request request = questions.work(() -> restoring(number, present));
+        Request request = questions.forChange(() -> restoring(number, present));
         changes.submit(call, request, RequestSubmitter.Outages.accepted(call.isSet(ACCEPT)));
         return new ApiResponse.Accepted(PATH);
     }

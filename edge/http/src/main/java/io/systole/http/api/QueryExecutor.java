@@ -3,6 +3,7 @@ package io.systole.http.api;
 import io.systole.cib.document.Element;
 import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.feed.LargeStackThread;
+import io.systole.http.feed.WorkDeadline;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -46,6 +47,9 @@ public final class QueryExecutor implements AutoCloseable {
 
     /// Viewers have a thread of their own, so that they can't delay an operator's plan or change.
     private final ThreadPoolExecutor viewersThread = pool(1);
+
+    /// The plans of changes wait behind no question.
+    private final ThreadPoolExecutor changesThread = pool(1);
 
     /// The unfinished queries of each viewer who has any.
     private final Map<String, Integer> queriesByViewer = new ConcurrentHashMap<>();
@@ -95,6 +99,11 @@ public final class QueryExecutor implements AutoCloseable {
         return await(submit(work));
     }
 
+    /// Runs the work on which a change of the cluster waits.
+    <T> T forChange(Supplier<T> work) throws InterruptedException {
+        return await(submit(work, changesThread));
+    }
+
     /// Returns how many queries are queued and have not begun.
     int waiting() {
         return threads.getQueue().size() + viewersThread.getQueue().size();
@@ -133,7 +142,7 @@ public final class QueryExecutor implements AutoCloseable {
                     () -> {
                         // Skip work whose caller has timed out while it was queued.
                         if (System.nanoTime() > deadline) throw busy();
-                        return work.get();
+                        return WorkDeadline.until(deadline, work);
                     },
                     threads);
         } catch (RejectedExecutionException full) {
@@ -144,12 +153,22 @@ public final class QueryExecutor implements AutoCloseable {
     private static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
         try {
             return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        } catch (TimeoutException tooLong) {
-            throw busy();
+        } catch (TimeoutException _) {
+            throw tooSlow();
         } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof WorkDeadline.Passed) throw tooSlow();
             if (failed.getCause() instanceof Refusal refusal) throw refusal;
             throw new CompletionException(failed.getCause());
         }
+    }
+
+    private static Refusal tooSlow() {
+        return Refusal.of(
+                503,
+                "Too slow",
+                "The simulation, with those queued before it, has not ended within %d s."
+                        .formatted(TIMEOUT.toSeconds()),
+                "Try again, or run the command on a host, where it has no time limit.");
     }
 
     private static Refusal busy() {
@@ -164,5 +183,6 @@ public final class QueryExecutor implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         viewersThread.shutdownNow();
+        changesThread.shutdownNow();
     }
 }

@@ -76,13 +76,16 @@ final class RequestSubmitter {
             implements RequestSubmission.Requester {
         @Override
         public Checked plan(Supplier<Checked> planning) throws InterruptedException {
-            return executor.work(planning);
+            return executor.forChange(planning);
         }
 
         /// Throws a [Refusal] if the plan interrupts a resource or overrides a pin without the caller's consent. A caller
         /// that accepts outages also accepts overridden pins. The result is always false: nobody was prompted.
         @Override
-        public boolean getConsent(ChangePlan plan, List<String> toInterrupt) {
+        public boolean getConsent(ChangePlan plan, List<String> toInterrupt, List<String> dangers) {
+            if (!outages.areAccepted() && !dangers.isEmpty())
+                throw Refusal.needsConsent(
+                        "It would add a danger", "New danger: " + String.join("; ", dangers) + ".");
             List<String> withoutConsent =
                     toInterrupt.stream().filter(it -> !outages.accepts(it)).toList();
             if (outages.areAccepted() && withoutConsent.isEmpty()) return false;
@@ -167,8 +170,8 @@ final class RequestSubmitter {
         Cluster cluster = operated.apply(call.user()).cluster();
         cluster.repeatPrechecks();
         Snapshot now = feed.present().with(cluster.reports());
-        RunPlan plan = executor.work(() -> RunPlan.of(now, hosts, call.isSet(Route.FORCE)));
-        check(executor.work(plan::obstacle).map(RefusalText::of));
+        RunPlan plan = executor.forChange(() -> RunPlan.of(now, hosts, call.isSet(Route.FORCE)));
+        check(executor.forChange(plan::obstacle).map(RefusalText::of));
         return plan;
     }
 

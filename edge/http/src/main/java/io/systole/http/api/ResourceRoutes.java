@@ -121,7 +121,7 @@ record ResourceRoutes(
                         ? move.apply(
                                 NameValidator.hosts(now.document(), wanted.to().stream().toList())
                                         .getFirst())
-                        : questions.work(() -> toBestHost(now, vm, move));
+                        : questions.forChange(() -> toBestHost(now, vm, move));
         // A relocation stops the VM, so asking for one implies consent to an outage.
         boolean isAccepted = wanted.acceptOutages() || wanted.how() == Manner.RELOCATE;
         changes.submit(call, request, Outages.accepted(isAccepted));

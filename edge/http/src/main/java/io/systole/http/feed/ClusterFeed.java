@@ -117,7 +117,8 @@ public final class ClusterFeed implements AutoCloseable {
 
     /// Returns the cluster as it is now, as the basis for changes. It may be newer than [#latest].
     public Snapshot present() {
-        return new Snapshot(cluster.document(), time.instant(), policy, cluster.reports());
+        return new Snapshot(cluster.document(), time.instant(), policy, cluster.reports())
+                .watchedBy(WorkDeadline::check);
     }
 
     /// Returns the latest status as JSON.
@@ -258,7 +259,9 @@ public final class ClusterFeed implements AutoCloseable {
 
     /// Runs the scheduler on the CIB, and remembers the leftover domains for [#haveLeftoversChanged].
     private FeedSnapshot computeSnapshot(Element document) {
-        var snapshot = new Snapshot(document, time.instant(), policy, cluster.reports());
+        var snapshot =
+                new Snapshot(document, time.instant(), policy, cluster.reports())
+                        .watchedBy(WorkDeadline::check);
         var view = ClusterView.of(snapshot);
         var progress = cluster.migrationProgress();
         leftovers = cluster.leftoverDomains();

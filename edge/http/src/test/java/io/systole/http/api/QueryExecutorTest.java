@@ -79,4 +79,21 @@ class QueryExecutorTest {
             assertSame(first, executor.cached(cib, "plan", () -> new Answer("second")));
         }
     }
+
+    @Test
+    void aChangeWaitsBehindNoQuestion() throws InterruptedException {
+        var slow = new CompletableFuture<String>();
+        var threads = new ArrayList<Thread>();
+        try (var executor = new QueryExecutor()) {
+            for (int i = 0; i < 8; i++)
+                threads.add(
+                        Thread.ofPlatform()
+                                .start(() -> ask(executor, new User("anna", true), slow::join)));
+            while (executor.waiting() < 4) Thread.sleep(1);
+
+            assertEquals("done", executor.forChange(() -> "done"));
+            slow.complete("done");
+            for (Thread thread : threads) thread.join();
+        }
+    }
 }

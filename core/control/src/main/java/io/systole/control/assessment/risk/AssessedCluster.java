@@ -8,7 +8,6 @@ import io.systole.control.assessment.status.HostStatus;
 import io.systole.control.assessment.status.NextStep;
 import io.systole.control.assessment.status.PlacedResource;
 import io.systole.control.cluster.edit.CibValues;
-import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.quorum.QuorumLoss;
 import io.systole.control.cluster.report.LeftoverDomain;
@@ -205,14 +204,14 @@ final class AssessedCluster {
     }
 
     List<NodeName> drained() {
-        return hosts(it -> Drain.isOn(document(), it.name()));
+        return hosts(it -> snapshot().isDrained(it.name()));
     }
 
     /// Returns the hosts that are off unexpectedly: without a drain, or after a fencing.
     List<NodeName> missing() {
         return hosts(it ->
                 it.state() == HostStatus.State.OFF
-                        && (!Drain.isOn(document(), it.name())
+                        && (!snapshot().isDrained(it.name())
                                 || snapshot().fencing(it.name()).isPresent()));
     }
 

@@ -3,7 +3,6 @@ package io.systole.control.assessment.risk;
 import io.systole.cib.document.Element;
 import io.systole.control.assessment.status.NextStep;
 import io.systole.control.cluster.edit.CibValues;
-import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.load.ClusterLoad;
 import io.systole.control.cluster.load.LoadLimits;
 import io.systole.model.NameList;
@@ -103,7 +102,7 @@ sealed interface CapacityRisk extends Risk {
     /// Divides the hosts in service by whether their measured load is full.
     private static Map<Boolean, List<NodeName>> byFullness(AssessedCluster cluster) {
         ClusterLoad loads =
-                ClusterLoad.of(cluster.snapshot()).only(it -> !Drain.isOn(cluster.document(), it));
+                ClusterLoad.of(cluster.snapshot()).only(it -> !cluster.snapshot().isDrained(it));
         LoadLimits limits = LoadLimits.of(cluster.snapshot());
         return loads.hosts().keySet().stream()
                 .collect(Collectors.groupingBy(it -> loads.isFull(it, limits)));

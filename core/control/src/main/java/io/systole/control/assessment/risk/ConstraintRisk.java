@@ -3,12 +3,21 @@ package io.systole.control.assessment.risk;
 import io.systole.cib.Cib;
 import io.systole.cib.config.ResourceDefinition.CloneDefinition;
 import io.systole.cib.config.ResourceTree;
+import io.systole.control.assessment.status.NextStep;
+import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Dependencies;
 import io.systole.control.cluster.edit.Dependencies.Ordering;
+import io.systole.control.cluster.edit.DependencyGraph;
 import io.systole.control.cluster.edit.PlacementPin;
+import io.systole.model.LenientParser;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Score;
+import io.systole.simulator.remedy.Fix;
+import io.systole.simulator.remedy.Goal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,6 +25,57 @@ import java.util.stream.Stream;
 
 /// A constraint that is probably a mistake, or was forgotten.
 sealed interface ConstraintRisk extends Risk {
+    /// VMs need a clone whose `clone-max` leaves hosts without an instance, although those could run one.
+    record FewInstances(String cloneId, int most, List<NodeName> idle, Fix fix)
+            implements ConstraintRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return cluster.snapshot()
+                    .cib()
+                    .resources()
+                    .all()
+                    .filter(it -> it instanceof CloneDefinition && cluster.hasAllHostsInService())
+                    .flatMap(it -> of(it.id(), cluster).stream());
+        }
+
+        private static Optional<Risk> of(String clone, AssessedCluster cluster) {
+            Cib cib = cluster.snapshot().cib();
+            int hosts = cluster.online().size();
+            int most = LenientParser.atLeast(cluster.meta(clone, "clone-max").orElse(""), 0);
+            List<String> parts =
+                    cib.resources().primitives(clone).stream().map(it -> it.id()).toList();
+            // Replicated storage has as many copies as it is set up for.
+            if (most == 0
+                    || most >= hosts
+                    || parts.isEmpty()
+                    || parts.stream()
+                            .anyMatch(cluster.observed().configured().promotable()::contains))
+                return Optional.empty();
+            var graph = new DependencyGraph(cib);
+            if (!cluster.guests(vm -> graph.needs(vm).noneMatch(parts::contains)).isEmpty()
+                    || cluster.guests(_ -> true).isEmpty()) return Optional.empty();
+            var idle = new ArrayList<>(cluster.online());
+            idle.removeAll(ActiveOnHost.hosts(cluster.document(), clone));
+            return cluster.advisor()
+                    .confirm(
+                            new Goal.Runs(parts.getLast(), hosts),
+                            it -> it.meta(clone, "clone-max", Integer.toString(hosts)))
+                    .map(it -> new FewInstances(clone, most, idle, it));
+        }
+
+        @Override
+        public List<String> subjects() {
+            return List.of(cloneId);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    "%s can't take VMs while clone-max of %s is %d"
+                            .formatted(NameList.and(idle), cloneId, most),
+                    "The VMs need an instance on their host. There is none to spare while all hosts are in service.",
+                    NextStep.checked(() -> Optional.of(fix)));
+        }
+    }
 
     /// A clone that starts after another and lacks `interleave`. An explicit `false` counts as intended.
     record NoInterleave(String first, String then) implements ConstraintRisk {

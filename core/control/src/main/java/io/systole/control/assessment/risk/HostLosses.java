@@ -3,7 +3,6 @@ package io.systole.control.assessment.risk;
 import io.systole.control.assessment.status.HostStatus;
 import io.systole.control.assessment.status.PlacedResource;
 import io.systole.control.cluster.edit.CibValues;
-import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.migration.AbortForecast;
 import io.systole.model.NodeName;
@@ -68,7 +67,7 @@ final class HostLosses {
 
     /// Returns the hosts in service after whose loss all resources would be recovered.
     List<NodeName> survived() {
-        return survived.stream().filter(it -> !Drain.isOn(cluster.document(), it)).toList();
+        return survived.stream().filter(it -> !snapshot.isDrained(it)).toList();
     }
 
     /// Returns the hosts without which the quorum holds, and that can be fenced, but whose loss was not simulated.

@@ -133,6 +133,17 @@ sealed interface HostRisk extends Risk {
                                             .filter(it -> !it.remaining().isEmpty())
                                             .isPresent());
             String what = state(cluster, occupied);
+            List<String> byClock =
+                    hosts.stream()
+                            .flatMap(host ->
+                                    snapshot
+                                            .standbyRule(host)
+                                            .map(it ->
+                                                    "%s is on standby by %s."
+                                                            .formatted(host, it.describe()))
+                                            .stream())
+                            .toList();
+            if (!byClock.isEmpty()) return new Description(what, String.join(" ", byClock));
             // A maintenance run undrains its host itself.
             if (MaintenanceRun.current(cluster.document()).filter(hosts::contains).isPresent()) {
                 Optional<String> next = MaintenanceAdvice.next(snapshot);

@@ -15,6 +15,7 @@ import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.ForcedMigrations;
 import io.systole.control.guest.migration.PrecheckPolicy;
 import io.systole.model.NameList;
+import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;
@@ -77,6 +78,27 @@ sealed interface MigrationRisk extends Risk {
                         .anyMatch(it -> it.getOrDefault("migrate_options", "").contains(option)));
     }
 
+    record CopiedDisks(List<String> subjects) implements MigrationRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return Risk.ifAny(
+                    cluster.guests(vm ->
+                            cluster.parameters(vm)
+                                    .limit(1)
+                                    .anyMatch(it ->
+                                            it.getOrDefault("migrate_options", "")
+                                                    .contains("--copy-storage"))),
+                    CopiedDisks::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    "only a live migration carries the disks of %s (--copy-storage in migrate_options)"
+                            .formatted(NameList.and(subjects)),
+                    "After a host's loss or `systole relocate`, the VM finds no disk, or boots from the old copy that an earlier migration has left. Put the disks on shared or replicated storage.");
+        }
+    }
+
     record PostCopy(List<String> subjects) implements MigrationRisk {
         static Stream<Risk> find(AssessedCluster cluster) {
             return Risk.ifAny(withOption("postcopy", cluster), PostCopy::new);
@@ -136,6 +158,41 @@ sealed interface MigrationRisk extends Risk {
                     "Pacemaker's own scheduler stops a VM that has not migrated in time. With the policy continuity, Systole extends the timeout itself.",
                     cluster.checked(
                             it -> it.timeout(vm, Task.MIGRATE_TO, id, took.multipliedBy(4))));
+        }
+    }
+
+    /// The VM's declared memory can't be copied within the timeout. Only the policy `continuity` extends that by itself.
+    record ShortTimeout(String vm, Duration needed, Duration limit) implements MigrationRisk {
+        /// What a network of 1 Gbit/s carries.
+        private static final int MB_PER_SECOND = 100;
+
+        static Stream<Risk> find(AssessedCluster cluster) {
+            if (cluster.snapshot().policy() != Policy.PACEMAKER) return Stream.empty();
+            return cluster.vms().stream()
+                    .filter(it -> cluster.allowsMigration(it.id()))
+                    .map(it ->
+                            new ShortTimeout(
+                                    it.id(),
+                                    Duration.ofSeconds(
+                                            Math.ceilDiv(it.memory().orElse(0), MB_PER_SECOND)),
+                                    cluster.observed().timeout(it.id(), Task.MIGRATE_TO)))
+                    .flatMap(it -> Risk.when(it.needed().compareTo(it.limit()) > 0, it));
+        }
+
+        @Override
+        public List<String> subjects() {
+            return List.of(vm);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            String id = cluster.operationId(vm, Task.MIGRATE_TO);
+            return new Description(
+                    "%s has %d s to migrate, and its memory takes %d s at %d MB/s"
+                            .formatted(vm, limit.toSeconds(), needed.toSeconds(), MB_PER_SECOND),
+                    "Under the policy pacemaker, a VM that has not migrated in time is rebooted.",
+                    cluster.checked(
+                            it -> it.timeout(vm, Task.MIGRATE_TO, id, needed.multipliedBy(4))));
         }
     }
 

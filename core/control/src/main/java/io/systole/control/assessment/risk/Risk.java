@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 /// Something that is wrong with a cluster, or may hurt one day. Each record has its rule in a static method `find`, and its
 /// text and fix in [#describe]. [RiskKind] lists and ranks the rules.
 sealed interface Risk
-        permits AvoidableOutage,
+        permits RoomLoss,
+                AvoidableOutage,
                 CapacityRisk,
                 ClusterRisk,
                 ConstraintRisk,

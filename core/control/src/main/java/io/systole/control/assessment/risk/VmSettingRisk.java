@@ -1,6 +1,7 @@
 package io.systole.control.assessment.risk;
 
 import io.systole.control.assessment.status.NextStep;
+import io.systole.control.cluster.edit.DefaultStickiness;
 import io.systole.control.cluster.edit.Dependencies;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.guest.definition.Definition;
@@ -26,22 +27,37 @@ sealed interface VmSettingRisk extends Risk {
                 what.replace("{}", NameList.and(vms)), vms.size() == 1 ? why : why + others, fix);
     }
 
+    /// A stickiness that a rule changes by the clock is meant to be 0 at times.
     record NoStickiness(List<String> subjects) implements VmSettingRisk {
+        private static final String NAME = "resource-stickiness";
+
         static Stream<Risk> find(AssessedCluster cluster) {
             return Risk.ifAny(
-                    cluster.guests(
-                            it -> cluster.meta(it, "resource-stickiness").orElse("0").equals("0")),
+                    cluster.guests(it ->
+                            cluster.meta(it, NAME).orElse("0").equals("0")
+                                    && cluster.observed().clockRule(it, NAME).isEmpty()),
                     NoStickiness::new);
         }
 
         @Override
         public Description describe(AssessedCluster cluster) {
-            return ofVms(
-                    subjects,
-                    "nothing keeps {} on the current host (resource-stickiness is 0)",
-                    "VMs move whenever a host returns, just to even out their number.",
-                    cluster.checked(
-                            it -> it.meta(subjects.getFirst(), "resource-stickiness", "100")));
+            String what = "nothing keeps {} on the current host (resource-stickiness is 0)";
+            String why = "VMs move whenever a host returns, just to even out their number.";
+            boolean isDefault =
+                    subjects.size() > 1
+                            && subjects.stream().allMatch(it -> cluster.meta(it, NAME).isEmpty());
+            return isDefault
+                    ? new Description(
+                            what.replace("{}", NameList.and(subjects)),
+                            why,
+                            cluster.checked(
+                                    it -> it.resourceDefault(NAME, DefaultStickiness.USUAL)))
+                    : ofVms(
+                            subjects,
+                            what,
+                            why,
+                            cluster.checked(it ->
+                                    it.meta(subjects.getFirst(), NAME, DefaultStickiness.USUAL)));
         }
     }
 

@@ -87,7 +87,7 @@ public record HostStatus(
         Element document = view.document();
         HostState state = view.host(host);
         boolean isDrainedOrRefilling =
-                Drain.isOn(document, host) || state instanceof HostState.Refilling;
+                view.snapshot().isDrained(host) || state instanceof HostState.Refilling;
         Optional<ShutdownSafety> shutdown =
                 state instanceof HostState.Empty || state instanceof HostState.Off
                         ? Optional.of(view.shutdown(host))

@@ -239,13 +239,24 @@ public final class CibValues {
 
     // ---- Permanent node attributes.
 
+    /// Returns a value that no rule limits.
     public static Optional<String> attribute(Element document, NodeName host, String name) {
         return node(document, host).stream()
-                .flatMap(node -> node.children("instance_attributes"))
+                .flatMap(node -> node.children().stream())
+                .filter(CibValues::appliesAlways)
                 .flatMap(block -> block.children("nvpair"))
                 .filter(pair -> pair.attribute("name", "").equals(name))
                 .flatMap(pair -> pair.attribute("value").stream())
                 .findFirst();
+    }
+
+    /// Whether a block with a rule has this attribute.
+    public static boolean hasRuledAttribute(Element document, NodeName host, String name) {
+        return node(document, host).stream()
+                .flatMap(node -> node.children("instance_attributes"))
+                .filter(block -> !appliesAlways(block))
+                .flatMap(block -> block.children("nvpair"))
+                .anyMatch(pair -> pair.attribute("name", "").equals(name));
     }
 
     /// Adds the entry of a remote node, which has none until it gets a permanent attribute.

@@ -77,12 +77,19 @@ public final class Drain {
 
     /// Ends the standby. The resources that were drained from the host stay where they are now.
     public static Element endWithoutReturn(Element document, NodeName host) {
-        return withoutNote(CibValues.withAttribute(document, host, "standby", "off"), host);
+        return withoutNote(withoutStandby(document, host), host);
+    }
+
+    /// A fixed `off` could override a rule that sets the standby at certain times.
+    private static Element withoutStandby(Element document, NodeName host) {
+        return CibValues.hasRuledAttribute(document, host, "standby")
+                ? CibValues.withoutAttribute(document, host, "standby")
+                : CibValues.withAttribute(document, host, "standby", "off");
     }
 
     /// Ends the standby, and moves the drained resources back to the host.
     public static Element end(Element document, NodeName host, Instant now) {
-        Element changed = CibValues.withAttribute(document, host, "standby", "off");
+        Element changed = withoutStandby(document, host);
         var active = ActiveOnHost.in(document);
         var stillOnHost = new ArrayList<>(movable(document, active.on(host)));
         // A pending probe or migration makes a resource count as active on its old host, too. So a

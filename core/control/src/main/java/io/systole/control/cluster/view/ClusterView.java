@@ -280,7 +280,7 @@ public record ClusterView(
             missing.removeIf(resource -> TemporaryRule.target(document, resource).isEmpty());
             return missing.isEmpty() ? new HostState.Active() : new HostState.Refilling(missing);
         }
-        if (!Drain.isOn(document, host)) return new HostState.Active();
+        if (!snapshot.isDrained(host)) return new HostState.Active();
 
         if (!isSettled(host)) return new HostState.Draining(List.copyOf(active));
         List<String> cutOff =

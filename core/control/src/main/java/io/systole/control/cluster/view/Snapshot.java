@@ -1,6 +1,7 @@
 package io.systole.control.cluster.view;
 
 import io.systole.cib.Cib;
+import io.systole.cib.config.ClockRule;
 import io.systole.cib.config.Sbd;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.ClusterShutdown;
@@ -266,6 +267,18 @@ public final class Snapshot {
         return active;
     }
 
+    /// Whether the host is drained, on request or by a rule of the clock.
+    public boolean isDrained(NodeName host) {
+        return Drain.isOn(document, host) || standbyRule(host).isPresent();
+    }
+
+    /// Returns the rule by the clock that keeps the host on standby now.
+    public Optional<ClockRule> standbyRule(NodeName host) {
+        return CibValues.hasRuledAttribute(document, host, "standby")
+                ? observe().standbyRule(host)
+                : Optional.empty();
+    }
+
     /// Returns the hosts that have a vote.
     public List<NodeName> clusterNodes() {
         return List.copyOf(CibValues.clusterNodes(document).keySet());
@@ -331,10 +344,7 @@ public final class Snapshot {
 
     /// Returns the storage whose last current copy would stop if these hosts were emptied, beside those that are drained already.
     public List<Replication> lastCopiesOn(List<NodeName> hosts) {
-        var leaving =
-                hosts().stream()
-                        .filter(it -> hosts.contains(it) || Drain.isOn(document, it))
-                        .toList();
+        var leaving = hosts().stream().filter(it -> hosts.contains(it) || isDrained(it)).toList();
         return observe().replications().stream()
                 .filter(it -> it.dependsOn(leaving) && !Collections.disjoint(it.current(), hosts))
                 .toList();

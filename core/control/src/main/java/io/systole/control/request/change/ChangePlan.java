@@ -310,6 +310,11 @@ public record ChangePlan(
         return atRest.apply(forecast()).dangersAddedTo(() -> atRest.apply(due));
     }
 
+    /// Returns the added dangers that need the operator's consent: those of a start, which may take the reserve for a lost host.
+    public List<String> dangersNeedingConsent(Request request) {
+        return request instanceof StartResource ? addedDangers(request) : List.of();
+    }
+
     /// Returns the problems that the prechecks have found for the live migrations of this plan.
     public List<MigrationProblem> problems() {
         return before.reports().prechecks().problems().stream()

@@ -10,6 +10,7 @@ import io.systole.control.cluster.view.HostState;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.LiveReturn;
 import io.systole.control.cluster.workflow.MaintenanceRun;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.facts.migrationhistory.UncertainVm;
@@ -76,12 +77,22 @@ public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Req
 
     @Override
     public List<String> notes(ChangePlan plan) {
-        return MaintenanceRun.current(plan.before().document())
+        var notes = new ArrayList<String>();
+        MaintenanceRun.current(plan.before().document())
                 .filter(it ->
                         MaintenanceRun.of(plan.changed()).get(it) == MaintenanceRun.State.SKIPPED)
                 .map("The maintenance run skips %s: the work on it is not finished."::formatted)
-                .stream()
-                .toList();
+                .ifPresent(notes::add);
+        List<String> attracted =
+                plan.impact().live().stream()
+                        .filter(it -> hosts.contains(it.to()))
+                        .map(it -> it.resource())
+                        .toList();
+        if (isAlone && !attracted.isEmpty())
+            notes.add(
+                    "--stay can't keep %s away: the scheduler's preference outweighs the resource-stickiness. Afterwards `systole why %s` names that preference."
+                            .formatted(NameList.and(attracted), attracted.getFirst()));
+        return notes;
     }
 
     /// Waits until the hosts have joined, because no resource can be moved back before that.
@@ -143,7 +154,7 @@ public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Req
     @Override
     public String continuationMessage() {
         return isAlone
-                ? "The VMs stay where they are. `systole status` shows the hosts."
+                ? "The hosts return to service. `systole status` shows them."
                 : "The VMs continue to move back. `systole status` shows the progress.";
     }
 }

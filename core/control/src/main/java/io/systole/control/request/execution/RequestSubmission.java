@@ -43,10 +43,11 @@ public final class RequestSubmission {
         /// Runs the planning, which may take seconds.
         Checked plan(Supplier<Checked> planning) throws InterruptedException;
 
-        /// Throws unless the operator accepts these interruptions and the overridden pins.
+        /// Throws unless the operator accepts these interruptions and new dangers, and the overridden pins.
         ///
         /// @return whether the operator was asked. The cluster may have changed meanwhile.
-        boolean getConsent(ChangePlan plan, List<String> interrupted) throws InterruptedException;
+        boolean getConsent(ChangePlan plan, List<String> interrupted, List<String> dangers)
+                throws InterruptedException;
 
         /// Returns whether the operator overrides the migration prechecks.
         boolean isForced();
@@ -110,7 +111,8 @@ public final class RequestSubmission {
                     ? attempt()
                     : hopeless(new RequestRefusal.Stated(danger.get().refusal() + "."));
         // If the operator was asked, time has passed, so plan again.
-        if (requester.getConsent(plan, plan.needingConsent(request)))
+        if (requester.getConsent(
+                plan, plan.needingConsent(request), plan.dangersNeedingConsent(request)))
             return new ClusterReply.Outdated();
         ClusterReply marked =
                 now.with(plan.changed())

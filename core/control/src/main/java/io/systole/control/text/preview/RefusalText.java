@@ -8,6 +8,8 @@ import io.systole.control.request.change.DrainHosts;
 import io.systole.control.request.change.Request;
 import io.systole.control.request.change.RequestRefusal;
 import io.systole.control.request.change.ResourceRequest;
+import io.systole.control.request.change.StartResource;
+import io.systole.control.request.change.UndrainHosts;
 import io.systole.control.text.format.HostStateText;
 import io.systole.control.text.format.ShutdownText;
 import io.systole.control.text.format.WhyText;
@@ -55,10 +57,34 @@ public final class RefusalText {
                         stays.size() == 1 ? "stays" : "stay");
     }
 
+    /// Returns a sentence if the request would end a standby or a stop that a rule by the clock has begun.
+    public static Optional<String> byClock(Request request, Snapshot cluster) {
+        if (request instanceof UndrainHosts undrain)
+            return undrain.hosts().stream()
+                    .flatMap(host ->
+                            cluster
+                                    .standbyRule(host)
+                                    .map(it ->
+                                            "%s is on standby by %s. To end that earlier, change the rule."
+                                                    .formatted(host, it.describe()))
+                                    .stream())
+                    .findFirst();
+        return request instanceof StartResource(var resource)
+                ? cluster.observe()
+                        .stoppingRule(resource)
+                        .map(it ->
+                                "%s is stopped by %s. To start it earlier, change the rule."
+                                        .formatted(resource, it.describe()))
+                : Optional.empty();
+    }
+
     /// Returns the request's objection, with the next step if it is that a resource does not run.
     public static Optional<String> objection(Request request, Snapshot cluster, boolean isForced) {
         Optional<String> objection = request.objection(cluster.document(), isForced);
-        if (!(request instanceof ResourceRequest it)) return objection;
+        if (objection.isEmpty()) return objection;
+        Optional<String> byClock = byClock(request, cluster);
+        if (byClock.isPresent() || !(request instanceof ResourceRequest it))
+            return byClock.or(() -> objection);
         return objection.map(text ->
                 text.equals(RequestedStops.explain(cluster.document(), it.resource()))
                         ? text + " " + new CommandAdvice(() -> cluster).toStart(it.resource())

@@ -34,6 +34,7 @@ public final class Constraints {
     private final List<Colocation> configuredColocations = new ArrayList<>();
     private final List<Location> locations;
     private final List<List<Location>> locationsByResource;
+    private final boolean hasClockLocations;
     private final ColocationIndex colocations;
     private final List<TicketEffect> ticketEffects;
     private final List<RecoveryNeed.FencingWanted> demands;
@@ -77,6 +78,8 @@ public final class Constraints {
         }
         this.locations = List.copyOf(found.reversed());
         this.locationsByResource = byResource(inventory.all().size(), locations);
+        this.hasClockLocations =
+                locations.stream().anyMatch(it -> it.origin() == Location.Origin.CLOCK);
         this.ticketEffects = List.copyOf(tickets.effects);
         this.demands = List.copyOf(tickets.demands);
         this.unpromotable = tickets.unpromotable;
@@ -161,6 +164,29 @@ public final class Constraints {
         return scores.isEmpty()
                 ? !situation.options().symmetric()
                 : scores.contains(Score.MINUS_INFINITY);
+    }
+
+    /// Whether the administrator wants the resource stopped: by its `target-role`, or by a [#closingBan].
+    public boolean isSwitchedOff(Primitive resource) {
+        return resource.targetRole() == Role.STOPPED || closingBan(resource).isPresent();
+    }
+
+    /// Returns a ban by the clock that, with other such bans and the lasting ones, leaves the resource no node. An example is a
+    /// test machine that is banned everywhere from 19:00 on. Unlike a ban for a lost gateway, that is a wish to stop it.
+    public Optional<Location> closingBan(Primitive resource) {
+        if (!hasClockLocations) return Optional.empty();
+        Location byClock = null;
+        var closed = new HashSet<Node>();
+        for (Resource owner : resource.lineage())
+            for (Location it : locations(owner)) {
+                if (it.origin() == Location.Origin.PASSING || !it.appliesTo(Role.STARTED)) continue;
+                for (Location.NodeScore at : it.nodeScores())
+                    if (at.score().isMinusInfinity()) {
+                        closed.add(at.node());
+                        if (it.origin() == Location.Origin.CLOCK) byClock = it;
+                    }
+            }
+        return Optional.ofNullable(byClock).filter(_ -> closed.containsAll(situation.nodes()));
     }
 
     /// Returns the `on-move` setting of this ordering, or else that of its dependant, `then`.

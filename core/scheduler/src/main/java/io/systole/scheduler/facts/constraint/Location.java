@@ -10,15 +10,26 @@ import java.util.List;
 /// A resolved location constraint: the scores of a resource for certain nodes, with rules already evaluated.
 ///
 /// @param role UNKNOWN: any
-/// @param isStanding the constraint is a plain, lasting preference: no command has created it, and it depends on no time,
-///     health or changing attribute. Under `continuity`, no service is stopped to satisfy such a preference
 public record Location(
         String id,
         Resource resource,
         Role role,
         ResourceDiscovery discovery,
         List<NodeScore> nodeScores,
-        boolean isStanding) {
+        Origin origin) {
+    public enum Origin {
+        /// A plain, lasting preference. Under `continuity`, no service is stopped to satisfy it.
+        STANDING,
+        /// It depends on the clock, and on nothing else that changes.
+        CLOCK,
+        /// A command has created it, or it depends on health or on an attribute that may change.
+        PASSING
+    }
+
+    public boolean isStanding() {
+        return origin == Origin.STANDING;
+    }
+
     /// The score for one node.
     public record NodeScore(Node node, Score score) {}
 

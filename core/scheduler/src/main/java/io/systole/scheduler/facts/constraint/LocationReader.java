@@ -6,6 +6,7 @@ import io.systole.cib.config.ResourceSet;
 import io.systole.cib.rule.Condition;
 import io.systole.cib.rule.RuleContext;
 import io.systole.cib.rule.RuleEvaluator;
+import io.systole.cib.rule.RuleTimes;
 import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.scheduler.facts.inventory.Inventory;
@@ -184,21 +185,25 @@ final class LocationReader {
                     case "exclusive" -> ResourceDiscovery.EXCLUSIVE;
                     default -> ResourceDiscovery.ALWAYS;
                 };
-        // A standing location is a plain, lasting preference: no move or ban command has created
-        // it, and it can't change by itself. Under continuity no service is stopped for one.
-        boolean isStanding =
-                !definition.id().startsWith(RequestedLocation.PREFER)
-                        && !definition.id().startsWith(RequestedLocation.BAN)
-                        && definition.rules().stream().allMatch(LocationReader::onlyNamesNodes);
-        found.accept(
-                new Location(definition.id(), resource, role, discovery, nodeScores, isStanding));
+        boolean isRequested =
+                definition.id().startsWith(RequestedLocation.PREFER)
+                        || definition.id().startsWith(RequestedLocation.BAN);
+        Location.Origin origin;
+        if (isRequested
+                || !definition.rules().stream().allMatch(LocationReader::onlyNamesNodesAndTimes))
+            origin = Location.Origin.PASSING;
+        else if (definition.rules().stream().anyMatch(RuleTimes::isAboutTime))
+            origin = Location.Origin.CLOCK;
+        else origin = Location.Origin.STANDING;
+        found.accept(new Location(definition.id(), resource, role, discovery, nodeScores, origin));
     }
 
-    /// Whether the condition tests only the identity of a node, so that its result does not change over time.
-    private static boolean onlyNamesNodes(Condition condition) {
+    /// Whether the condition tests only the identity of a node, and the clock.
+    private static boolean onlyNamesNodesAndTimes(Condition condition) {
+        if (condition instanceof Condition.Date) return true;
         if (condition instanceof Condition.Rule rule)
             return !rule.attributes().containsKey("score-attribute")
-                    && rule.conditions().stream().allMatch(LocationReader::onlyNamesNodes);
+                    && rule.conditions().stream().allMatch(LocationReader::onlyNamesNodesAndTimes);
         return condition instanceof Condition.NodeAttribute(_, var test)
                 && List.of("#uname", "#id", "#kind", "#site-name")
                         .contains(test.getOrDefault("attribute", ""));

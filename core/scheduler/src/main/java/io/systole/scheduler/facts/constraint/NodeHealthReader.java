@@ -32,7 +32,7 @@ final class NodeHealthReader {
                                 Role.UNKNOWN, // any role
                                 ResourceDiscovery.ALWAYS,
                                 List.of(new Location.NodeScore(node, score)),
-                                /* isStanding= */ false));
+                                Location.Origin.PASSING));
             }
         }
     }

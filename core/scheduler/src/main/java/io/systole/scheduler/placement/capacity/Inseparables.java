@@ -1,6 +1,5 @@
 package io.systole.scheduler.placement.capacity;
 
-import io.systole.model.Role;
 import io.systole.scheduler.facts.constraint.Colocation;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.inventory.Clone;
@@ -21,9 +20,8 @@ public final class Inseparables {
         var open = new ArrayDeque<>(List.of(resource));
         while (!open.isEmpty()) {
             Primitive next = open.poll();
-            if (next.top() instanceof Clone
-                    || next.targetRole() == Role.STOPPED
-                    || !found.add(next)) continue;
+            if (next.top() instanceof Clone || constraints.isSwitchedOff(next) || !found.add(next))
+                continue;
             for (Resource owner : next.lineage()) {
                 for (Colocation it : constraints.thisWith(owner))
                     if (binds(it)) open.addAll(it.primary().primitives());

@@ -1,5 +1,8 @@
 package io.systole.scheduler.placement.observe;
 
+import io.systole.cib.config.ClockRule;
+import io.systole.cib.config.ConstraintDefinition;
+import io.systole.cib.rule.RuleTimes;
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.ForeignGuest;
@@ -11,11 +14,13 @@ import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.facts.constraint.ClockRules;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.constraint.StorageTies;
 import io.systole.scheduler.facts.hostfact.StrayGuest;
 import io.systole.scheduler.facts.hostfact.SuspectedHost;
 import io.systole.scheduler.facts.hostfact.UnfitHosts;
+import io.systole.scheduler.facts.inventory.Inventory;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.OnFail;
 import io.systole.scheduler.facts.inventory.Primitive;
@@ -123,6 +128,13 @@ public final class Observation {
                 situation.nodes().stream()
                         .filter(node -> !node.isPacemakerRemote() && situation.of(node).online())
                         .toList();
+        // Reading the constraints takes time.
+        boolean hasClockLocations =
+                situation.inventory().cib().configuration().constraints().stream()
+                        .anyMatch(it ->
+                                it instanceof ConstraintDefinition.LocationDefinition location
+                                        && location.rules().stream()
+                                                .anyMatch(RuleTimes::isAboutTime));
         var failures = new HashMap<Primitive, List<PrimitiveState.Failure>>();
         for (var failed : situation.failedOperations())
             failures.computeIfAbsent(failed.resource(), _ -> new ArrayList<>())
@@ -131,6 +143,9 @@ public final class Observation {
             states.add(
                     PrimitiveState.of(
                             primitive,
+                            hasClockLocations
+                                    ? constraints().isSwitchedOff(primitive)
+                                    : primitive.targetRole() == Role.STOPPED,
                             situation,
                             online,
                             failures.getOrDefault(primitive, List.of())));
@@ -288,7 +303,34 @@ public final class Observation {
         return new StoragePaths(situation.inventory(), situation.inventory().node(host.value()));
     }
 
-    private Constraints constraints() {
+    /// Returns a rule by the clock that sets this meta-attribute, now or at other times.
+    public Optional<ClockRule> clockRule(String resourceName, String name) {
+        Inventory inventory = situation.inventory();
+        return inventory
+                .resource(resourceName)
+                .flatMap(it -> ClockRules.setting(it, name, inventory));
+    }
+
+    /// Returns the rule by the clock that keeps the resource stopped now.
+    public Optional<ClockRule> stoppingRule(String resourceName) {
+        Inventory inventory = situation.inventory();
+        return inventory.resource(resourceName).stream()
+                .flatMap(it -> it.primitives().stream())
+                .flatMap(it -> ClockRules.stopping(it, inventory, constraints()).stream())
+                .findFirst();
+    }
+
+    /// Returns the rule by the clock that keeps the host on standby now.
+    public Optional<ClockRule> standbyRule(NodeName host) {
+        Inventory inventory = situation.inventory();
+        return inventory
+                .node(host.value())
+                .filter(it -> situation.of(it).standby())
+                .flatMap(it -> ClockRules.standby(it, inventory))
+                .filter(ClockRule::applies);
+    }
+
+    private synchronized Constraints constraints() {
         if (constraints == null)
             constraints = Constraints.resolve(situation.inventory(), situation);
         return constraints;

@@ -4,7 +4,6 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.NodeName;
-import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.facts.inventory.Node;
@@ -33,7 +32,7 @@ import java.util.stream.Collectors;
 /// @param leftovers   where it does not run, but must still be stopped
 /// @param pending     the operation in progress
 /// @param failed      a failure must be recovered
-/// @param disabled    its `target-role` is `Stopped`
+/// @param disabled    its `target-role` is `Stopped`, or rules by the clock ban it from all nodes
 /// @param managed     the cluster may act on it
 /// @param migratable  its configuration allows live migration
 /// @param migration   how far its latest live migration has come
@@ -130,14 +129,18 @@ public record PrimitiveState(
 
     /// @param online the cluster nodes that are online
     static PrimitiveState of(
-            Primitive primitive, Situation situation, List<Node> online, List<Failure> failures) {
+            Primitive primitive,
+            boolean isSwitchedOff,
+            Situation situation,
+            List<Node> online,
+            List<Failure> failures) {
         ResourceActivity activity = situation.of(primitive);
         return new PrimitiveState(
                 primitive.baseId(),
                 ResourceObserver.names(activity.active()),
                 activity.pending().map(it -> new Pending(it.task(), it.node().name())),
                 activity.failed(),
-                /* disabled= */ primitive.targetRole() == Role.STOPPED,
+                isSwitchedOff,
                 /* managed= */ activity.managed() && !activity.blocked(),
                 activity.migratable() || primitive.metaIsTrue("allow-migrate"),
                 activity.migration(),

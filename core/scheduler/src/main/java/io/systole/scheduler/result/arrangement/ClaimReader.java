@@ -255,7 +255,7 @@ final class ClaimReader {
     }
 
     boolean isWanted(Primitive resource) {
-        return resource.targetRole() != Role.STOPPED
+        return !review.constraints().all().isSwitchedOff(resource)
                 && !resource.isRemoved()
                 && situation.of(resource).requestedRole() != Role.STOPPED
                 && (isServing(resource) || !situation.mayBeDownForDrain(resource));

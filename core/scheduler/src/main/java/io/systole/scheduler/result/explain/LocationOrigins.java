@@ -3,9 +3,8 @@ package io.systole.scheduler.result.explain;
 import io.systole.cib.config.ConstraintDefinition.LocationDefinition;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.rule.Condition;
-import io.systole.cib.rule.RuleContext;
-import io.systole.cib.rule.RuleEvaluator;
 import io.systole.cib.rule.RuleText;
+import io.systole.cib.rule.RuleTimes;
 import io.systole.model.ForeignText;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -18,14 +17,10 @@ import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.inventory.ResourceDiscovery;
 import io.systole.scheduler.facts.storage.Replication;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeSet;
-import java.util.function.Function;
 
 /// Explains where the score of a location constraint comes from: a command, DRBD's fence handler, or a rule with the node
 /// attributes that it tests.
@@ -129,33 +124,13 @@ final class LocationOrigins {
     private List<Cause> explainFirstRule(LocationDefinition location, Node node, boolean applies) {
         if (location.rules().isEmpty()) return List.of();
         Condition.Rule rule = location.rules().getFirst();
-        var changes = new TreeSet<Instant>();
-        Instant now = inventory.now();
-        Function<Instant, RuleContext> contextAt =
-                time -> RuleContext.at(time, changes::add).onNode(node.attributes());
-        // This evaluation only collects the instants at which the result may change.
-        RuleEvaluator.passes(rule, contextAt.apply(now));
-        // Rules about hours and weekdays report no such instants, so each hour of a week is tried.
-        if (changes.isEmpty() && isAboutTime(rule))
-            for (int hours = 1; hours <= 7 * 24; hours++)
-                changes.add(now.truncatedTo(ChronoUnit.HOURS).plus(hours, ChronoUnit.HOURS));
-        // The instants are copied, because each further evaluation adds to `changes`.
-        var later = List.copyOf(changes.tailSet(now, false)).stream();
-        var until =
-                later.filter(it -> applies != RuleEvaluator.passes(rule, contextAt.apply(it)))
-                        .findFirst();
+        var until = RuleTimes.nextChange(rule, inventory.now(), node.attributes());
         return List.of(
                 new Reason.Rule(location.id(), node.name(), applies, RuleText.of(rule), until)
                         .causedBy(
                                 testedAttributes(rule).stream()
                                         .map(it -> explainAttribute(node, it.name(), it.value()))
                                         .toList()));
-    }
-
-    private static boolean isAboutTime(Condition condition) {
-        return condition instanceof Condition.Date
-                || (condition instanceof Condition.Rule rule
-                        && rule.conditions().stream().anyMatch(LocationOrigins::isAboutTime));
     }
 
     /// A node attribute that a rule reads, and the value that it is compared with; "1" if the rule names no value.

@@ -1,6 +1,7 @@
 package io.systole.scheduler.result.explain;
 
 import io.systole.cib.Cib;
+import io.systole.cib.config.ClockRule;
 import io.systole.cib.config.VersionDependence;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.NodeState;
@@ -11,6 +12,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.facts.constraint.ClockRules;
 import io.systole.scheduler.facts.constraint.ConstraintIndex;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.ClusterOptions;
@@ -77,7 +79,13 @@ final class OwnCauses {
                 .ifPresent(found::add);
         if (inventory.options().isShutDown()) found.add(new Reason.ClusterShutDown().asLeaf());
         else if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().asLeaf());
-        if (primitive.targetRole() == Role.STOPPED)
+        Optional<ClockRule> clock = ClockRules.stopping(primitive, inventory, index.all());
+        if (clock.isPresent())
+            found.add(
+                    new Reason.StoppedByClock(
+                                    name, clock.get().id(), clock.get().text(), clock.get().until())
+                            .asLeaf());
+        else if (primitive.targetRole() == Role.STOPPED)
             found.add(
                     new Reason.Disabled(name, /* requested= */ true)
                             .causedBy(setting(primitive, "target-role")));
@@ -404,6 +412,17 @@ final class OwnCauses {
             }
         if (condition.standbyOnFail() && why.isEmpty())
             why.addAll(failures(failed -> failed.node() == node));
+        ClockRules.standby(node, inventory)
+                .filter(it -> it.applies() && condition.standby())
+                .ifPresent(it ->
+                        why.add(
+                                new Reason.Rule(
+                                                it.id(),
+                                                node.name(),
+                                                /* applies= */ true,
+                                                it.text(),
+                                                it.until())
+                                        .asLeaf()));
         if (condition.unclean() && !situation.canFence(node)) why.addAll(quorum());
         condition.fencing().ifPresent(demand -> why.addAll(fencingCauses(demand.reason(), node)));
         return List.of(unfitCause(node, state(condition), why));

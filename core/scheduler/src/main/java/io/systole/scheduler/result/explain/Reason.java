@@ -422,6 +422,12 @@ public sealed interface Reason {
     /// nothing to do with the leftover of a migration.
     record Leftover(String resource, String name, String value, String partner) implements Reason {}
 
+    /// A rule by the clock keeps it stopped.
+    ///
+    /// @param value the rule's conditions
+    record StoppedByClock(String resource, String constraint, String value, Optional<Instant> until)
+            implements Reason {}
+
     /// A cluster option has this value.
     record Option(String name, String value) implements Reason {}
 

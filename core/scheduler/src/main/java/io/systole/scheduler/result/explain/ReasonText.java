@@ -2,6 +2,7 @@ package io.systole.scheduler.result.explain;
 
 import static java.util.stream.Collectors.joining;
 
+import io.systole.cib.config.ClockRule;
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.model.MemoryAttributes;
@@ -133,6 +134,10 @@ final class ReasonText {
                     name + " was removed from the configuration, or is one instance too many";
             case Reason.Disabled(var name, var isRequested) ->
                     name + (isRequested ? " is stopped on request" : " must stay stopped");
+            case Reason.StoppedByClock(var name, var id, var rule, var until) ->
+                    name
+                            + " is stopped by "
+                            + new ClockRule(id, rule, /* applies= */ true, until).describe();
             case Reason.Unmanaged(var name, var maintenance, var node) ->
                     name
                             + (maintenance ? " is in maintenance" : " is unmanaged")

@@ -1,6 +1,5 @@
 package io.systole.scheduler.result.outage;
 
-import io.systole.model.Role;
 import io.systole.scheduler.actions.plan.ActionPlan;
 import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.facts.constraint.ConstraintIndex;
@@ -133,7 +132,7 @@ final class DirectCauses {
         if (isActiveTwice) return Optional.of(InterruptionCause.ACTIVE_TWICE);
         if (resource.isRemoved() && !isOutnumberedByFailure(resource))
             return Optional.of(InterruptionCause.REMOVED);
-        if (resource.targetRole() == Role.STOPPED) return Optional.of(InterruptionCause.DISABLED);
+        if (constraints.isSwitchedOff(resource)) return Optional.of(InterruptionCause.DISABLED);
         if (situation.options().stopAll()) return Optional.of(InterruptionCause.STOP_ALL);
         if (banned.contains(resource)) return Optional.of(InterruptionCause.TICKET_LOST);
         if (isWithoutQuorum(resource)) return Optional.of(InterruptionCause.NO_QUORUM);

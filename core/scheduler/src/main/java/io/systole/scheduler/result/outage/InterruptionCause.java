@@ -20,7 +20,7 @@ public enum InterruptionCause {
     RUNS_WITHOUT,
     /// It is unknown where or whether the resource runs.
     IN_DOUBT,
-    /// The resource has `target-role=Stopped`.
+    /// The resource has `target-role=Stopped`, or rules by the clock ban it from all nodes.
     DISABLED,
     /// The cluster option `stop-all-resources` is set.
     STOP_ALL,

@@ -222,7 +222,7 @@ public final class PlanCost {
                 && !(resource.top() instanceof Clone)
                 && !resource.isFenceDevice()
                 && !resource.isRemoved()
-                && resource.targetRole() != Role.STOPPED
+                && !analysis.constraints().all().isSwitchedOff(resource)
                 && !analysis.situation().mayBeDownForDrain(resource)
                 && !analysis.starts(resource);
     }

@@ -106,7 +106,7 @@ public final class UrgentActions {
                 .anyMatch(it ->
                         it.isUnique()
                                 && situation.of(it).managed()
-                                && it.targetRole() != Role.STOPPED
+                                && !planned.constraints().all().isSwitchedOff(it)
                                 && !situation.isServing(it)
                                 && !situation.mayBeDownForDrain(it)
                                 && planned.assignment().node(it).isEmpty());

@@ -1,6 +1,5 @@
 package io.systole.scheduler.result.replanning;
 
-import io.systole.model.Role;
 import io.systole.scheduler.facts.constraint.Colocation;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.inventory.Node;
@@ -20,7 +19,7 @@ public record RunningResources(Situation situation, Constraints constraints) {
     /// Whether the resource is healthy, and meant to run.
     public boolean canBeHeld(Primitive resource) {
         return isHealthy(resource)
-                && resource.targetRole() != Role.STOPPED
+                && !constraints.isSwitchedOff(resource)
                 && !resource.isRemoved()
                 && !situation.options().isShutDown();
     }
