@@ -78,7 +78,9 @@ final class AdviceJudge {
 
     /// Equal for the same change of different resources, constraints or capacities.
     private static String kind(String command) {
-        return command.replaceAll("--resource \\S+|id=\"[^\"]*\"|--utilization .*", "")
+        return command.replaceAll(
+                        "--resource \\S+|(?<=^systole cleanup )\\S+|id=\"[^\"]*\"|--utilization .*",
+                        "")
                 .replaceAll(
                         "^(systole (start|maintenance off) |crm_resource  --meta --set-parameter (target-role|is-managed) ).*",
                         "start");

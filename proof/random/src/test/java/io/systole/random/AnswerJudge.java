@@ -228,7 +228,11 @@ final class AnswerJudge {
                             !nodes.apply(name).isEmpty()
                                     && input.with(after).schedule().skippedMoves().stream()
                                             .noneMatch(it -> it.resource().equals(name));
-                    case Goal.RunsOn _, Goal.MayRunOn _, Goal.RunsUnfenced _, Goal.All _ ->
+                    case Goal.RunsOn _,
+                            Goal.MayRunOn _,
+                            Goal.RunsUnfenced _,
+                            Goal.Emptied _,
+                            Goal.All _ ->
                             throw new AssertionError("no answer to why: " + goal);
                 };
         return holds

@@ -198,7 +198,7 @@ public record SimulatedOperator(
         }
 
         @Override
-        public boolean getConsent(ChangePlan plan, List<String> interrupted)
+        public boolean getConsent(ChangePlan plan, List<String> interrupted, List<String> dangers)
                 throws InterruptedException {
             procedure.beforeChange().run();
             return false;
