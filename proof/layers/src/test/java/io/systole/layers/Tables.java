@@ -125,8 +125,9 @@ final class Tables {
                             "simulator",
                             """
                             .     |
-                            remedy | .
-                            audit | . remedy
+                            forecast | .
+                            remedy   | . forecast
+                            audit    | . forecast remedy
                             """),
                     Table.of(
                             "control",
@@ -247,7 +248,7 @@ final class Tables {
                     cib        | . document config status rule xml validation patch secret
                     transition | . xml
                     scheduler  | . transfer migrationhistory hostfact service observe verification explain outage storage
-                    simulator  | . remedy audit
+                    simulator  | . forecast remedy audit
                     control    | cluster.secret cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.access cluster.load guest.definition . guest.xen guest.migration guest.facts guest.replication guest.network guest.vm past.trace past.history past.comparison past.review assessment.why assessment.status assessment.risk request.change request.plan request.execution request.lifecycle request.balance request.service text.format text.preview text.output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch live journal

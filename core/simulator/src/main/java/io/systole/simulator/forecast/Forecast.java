@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -145,7 +146,7 @@ public final class Forecast {
 
     /// Supposes that the first live migration of each of these VMs fails.
     public Forecast withFailingMigrations(Collection<String> vms) {
-        return new Forecast(start, before, surroundings, Set.copyOf(vms), meter);
+        return new Forecast(start, before, surroundings, new LinkedHashSet<>(vms), meter);
     }
 
     /// Supposes another start, such as one with a changed configuration.

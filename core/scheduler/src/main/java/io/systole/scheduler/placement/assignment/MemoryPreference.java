@@ -1,9 +1,9 @@
 package io.systole.scheduler.placement.assignment;
 
+import io.systole.scheduler.facts.constraint.Inseparables;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.MeasuredMemory;
-import io.systole.scheduler.placement.capacity.Inseparables;
 import io.systole.scheduler.placement.decision.FixedPlacement;
 import io.systole.scheduler.placement.decision.Hold;
 import io.systole.scheduler.placement.decision.HoldReason;

@@ -1,6 +1,7 @@
 package io.systole.scheduler.result.outage;
 
 import io.systole.model.Task;
+import io.systole.scheduler.facts.constraint.Inseparables;
 import io.systole.scheduler.facts.hostfact.MemoryShortfall;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Node;
@@ -9,7 +10,6 @@ import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.situation.MeasuredMemory;
 import io.systole.scheduler.facts.situation.NodeCondition;
 import io.systole.scheduler.facts.situation.Situation;
-import io.systole.scheduler.placement.capacity.Inseparables;
 import io.systole.scheduler.placement.decision.Hold;
 import io.systole.scheduler.placement.decision.HoldReason;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
-package io.systole.scheduler.placement.capacity;
+package io.systole.scheduler.facts.constraint;
 
-import io.systole.scheduler.facts.constraint.Colocation;
-import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
