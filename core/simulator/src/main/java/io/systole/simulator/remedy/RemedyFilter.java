@@ -72,9 +72,6 @@ final class RemedyFilter {
     /// worse. `docs/reference/answers.md` lists these rules.
     Optional<Fix> pass(Goal goal, List<Remedy> step) {
         if (!isOneStep(step) || !reaches(goal, step)) return Optional.empty();
-        // A forecast that does not come to rest proves neither the goal nor the lack of harm.
-        if (!goal.equals(Goal.none()) && whatIf.of(step).rest() instanceof Forecast.Rest.NotReached)
-            return Optional.empty();
         for (RemedySimulator cluster : List.of(whatIf, present))
             if (breaksConstraint(cluster, step)
                     || fences(cluster, step)
