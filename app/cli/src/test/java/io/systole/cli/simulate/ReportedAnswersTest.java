@@ -734,7 +734,8 @@ class ReportedAnswersTest {
     void disksThatOnlyAMigrationCopiesAreADanger() {
         assertReported(
                 "audit local-disks-copied",
-                "Danger: Only a live migration carries the disks of files and proxy");
+                "Danger: Only a live migration carries the disks of files and proxy",
+                "Systole starts the VM on no other host");
     }
 
     @Test

@@ -95,7 +95,7 @@ sealed interface MigrationRisk extends Risk {
             return new Description(
                     "only a live migration carries the disks of %s (--copy-storage in migrate_options)"
                             .formatted(NameList.and(subjects)),
-                    "After a host's loss or `systole relocate`, the VM finds no disk, or boots from the old copy that an earlier migration has left. Put the disks on shared or replicated storage.");
+                    "Systole starts the VM on no other host, so it stays down when its host is lost. Pacemaker's own scheduler starts it elsewhere, without a disk or from an old copy. Put the disks on shared or replicated storage.");
         }
     }
 
