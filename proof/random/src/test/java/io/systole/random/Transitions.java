@@ -7,7 +7,7 @@ import io.systole.simulator.forecast.Forecast;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Carries out plans until one has nothing to do. The judges use it in place of the product's forecast, which they judge.
+/// Carries out plans until one has nothing to do. It is independent of the product's forecast.
 public final class Transitions {
     private static final int MOST = 8;
 

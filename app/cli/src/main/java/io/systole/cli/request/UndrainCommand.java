@@ -24,7 +24,7 @@ public final class UndrainCommand extends ClusterCommand {
                         "12:refused, or a VM that should return is held or in doubt; with --no-wait: the host has not joined",
                         ExitCodes.NO_HOST),
                 "  systole undrain xen2",
-                "  systole undrain xen2 --stay     the VMs stay where they are now");
+                "  systole undrain xen2 --stay     the VMs are not moved back");
     }
 
     @Override

@@ -76,13 +76,13 @@ class ReportJsonTest {
         };
     }
 
-    /// Asks every question there is.
     private static Advisor advisor(Schedule plan) {
         var input = plan.input();
         return Advisor.of(
                 Snapshot.ofSaved(input.cib(), input.now(), input.policy()).forecast(plan));
     }
 
+    /// Asks every question there is.
     private static String askAll(SimulationReport story) {
         var advisor = advisor(story.schedule().orElseThrow());
         var impact = story.schedule().orElseThrow().impact();

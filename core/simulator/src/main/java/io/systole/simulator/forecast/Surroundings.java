@@ -15,6 +15,6 @@ public interface Surroundings {
     /// Whether the quorum is known to hold when one host is lost, which the CIB of two hosts does not show.
     boolean quorumOutlastsLoss();
 
-    /// Called before each plan. It throws if nobody waits for the forecast any more.
+    /// Called before each plan. Throws if the forecast has been cancelled.
     void beforePlan();
 }
